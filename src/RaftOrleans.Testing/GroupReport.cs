@@ -34,7 +34,7 @@ internal static class GroupReport
         }
 
         IReadOnlyList<LabEvent> story = await ReadStoryAsync(group, violations[0].Time, CancellationToken.None);
-        IReadOnlyList<string> logs = await LogRows.ReadAsync(group, CancellationToken.None);
+        IReadOnlyList<string> logs = await LogRows.ReadAsync(group, entry: null, CancellationToken.None);
         string scene = string.Join('\n', [.. FailureScene.Of(story, start, logs), $"  {LogRows.Legend}"]);
         return
         [
@@ -69,7 +69,7 @@ internal static class GroupReport
         GroupStatus status = await group.GetStatusAsync(cancellation);
         IReadOnlyList<LabEvent> story = await ReadStoryAsync(group, TimeSpan.MaxValue, cancellation);
         HoldState? hold = status.IsHeld ? await lab.HoldOf(name).SteerAsync(new HoldOrder(HoldVerb.Look), cancellation) : null;
-        string logs = hold is null ? "" : Section("Logs", await LogRows.ReadAsync(group, cancellation));
+        string logs = hold is null ? "" : Section("Logs", await LogRows.ReadAsync(group, entry: null, cancellation));
         return (status.IsHeld ? "The group is held: only its Steps move it, until Steps.ResumeAsync.\n" : "")
             + Section("Status", status.Nodes.Select(Describe))
             + logs

@@ -42,10 +42,17 @@ internal static class InitialLogs
         return null;
     }
 
+    /// <summary>What the entries write, each once.</summary>
+    public static IEnumerable<(string Key, string Json)> Writes(GroupSpecification specification) =>
+        (specification.Logs?.Values ?? [])
+            .SelectMany(static log => log.Select(static (term, place) => WriteOf(place + 1, term))).Distinct();
+
+    private static (string Key, string Json) WriteOf(long index, long term) =>
+        (string.Create(CultureInfo.InvariantCulture, $"entry{index}"), string.Create(CultureInfo.InvariantCulture, $"\"term {term}\""));
+
     private static LogEntry Entry(long index, long term)
     {
-        string key = string.Create(CultureInfo.InvariantCulture, $"entry{index}");
-        string value = string.Create(CultureInfo.InvariantCulture, $"\"term {term}\"");
+        (string key, string value) = WriteOf(index, term);
         return new LogEntry(index, term, TimeSpan.Zero, EntryKind.Command, KeyValueCommand.Set(key, value));
     }
 }

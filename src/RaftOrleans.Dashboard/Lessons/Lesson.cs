@@ -203,6 +203,9 @@ public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, 
     /// <summary>The answer to the latest question that the lesson has asked by itself; null at all other moments.</summary>
     internal string? Answer { get; init; }
 
+    /// <summary>The index that its step is about, or null.</summary>
+    internal long? Entry { get; init; }
+
     /// <summary>What the step of the scenario does that begins here, as a clause; or null.</summary>
     internal string? Deed { get; init; }
 

@@ -80,6 +80,7 @@ internal sealed class LessonBuilder
             _end ??= _moments.Count;
         }
 
+        int before = _moments.Count;
         Ask(entry, step, begun);
 
         // What the step does at once belongs to its sentence. What it waits for comes after that.
@@ -136,6 +137,19 @@ internal sealed class LessonBuilder
         TellUntil(done);
         _isChecking = false;
         TellVerdict(entry, step, done);
+        KeepInSight(entry.Telling?.Entry, before);
+    }
+
+    /// <summary>Gives an entry to the sentences of a step, and to its verdict, which may stand in an earlier moment.</summary>
+    private void KeepInSight(long? index, int from)
+    {
+        for (int place = Math.Max(0, Math.Min(from, _moments.Count - 1)); place < _moments.Count; place++)
+        {
+            if (place == _moments.Count - 1 || _moments[place] is { IsSaidNow: true } or { Question: not null })
+            {
+                _moments[place] = _moments[place] with { Entry = _moments[place].Entry ?? index };
+            }
+        }
     }
 
     private void Ask(TimelineEntry entry, ScenarioStep step, RunPoint begun)

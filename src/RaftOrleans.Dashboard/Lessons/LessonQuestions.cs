@@ -95,15 +95,21 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts, string? va
         (NodeId candidate, NodeFact.Stands round) = (start.Node, start);
         string text = $"{candidate} is about to start an election. Who will vote for it?";
         SortedSet<NodeId> voters = [];
+        int counted = 0;
         foreach ((NodeFact fact, int steps) in facts.SkipWhile(one => !ReferenceEquals(one.Fact, start)).Skip(1))
         {
             if (fact is NodeFact.Leads && fact.Node == candidate)
             {
                 string votes = voters.Count == 0 ? "its own vote" : $"the votes of {Words.List([.. voters.Append(candidate).Order()])}";
-                return new LessonQuestion(text, $"{candidate} wins term {fact.Term} with {votes}.", steps);
+                string early = counted < voters.Count ? $" It leads as soon as it has counted {counted + 1} of them." : "";
+                return new LessonQuestion(text, $"{candidate} wins term {fact.Term} with {votes}.{early}", steps);
             }
 
-            if (fact is NodeFact.Stands next && fact.Node == candidate)
+            if (fact is NodeFact.CountsVote { Step.IsPreVote: false } && fact.Node == candidate)
+            {
+                counted++;
+            }
+            else if (fact is NodeFact.Stands next && fact.Node == candidate)
             {
                 if (next.Cause != ElectionCause.PreVotes)
                 {

@@ -9,7 +9,7 @@ internal static class LessonCheckTexts
         string found = (entry.Found ?? "").Split('\n')[0].TrimEnd('.', ':');
         if (entry.Verdict == ScenarioVerdict.Broken)
         {
-            return $"Expected: {entry.What}. But {found}.";
+            return $"Expected: {(action is ScenarioAction.Answer ? entry.Telling?.Expected : null) ?? entry.What}. But {found}.";
         }
 
         if (action is not null && entry.Report?.Outcome is { } outcome)

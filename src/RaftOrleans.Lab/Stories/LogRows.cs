@@ -13,13 +13,15 @@ internal static class LogRows
     /// <summary>How many entries are shown before one that must be shown.</summary>
     private const int LeadingEntries = 3;
 
+    /// <param name="entry">An index that must be shown; null for the end of the logs.</param>
     /// <exception cref="LabException">The group does not answer.</exception>
-    public static async Task<IReadOnlyList<string>> ReadAsync(ILabGroup group, CancellationToken cancellation)
+    public static async Task<IReadOnlyList<string>> ReadAsync(ILabGroup group, long? entry, CancellationToken cancellation)
     {
         GroupStatus status = await group.GetStatusAsync(cancellation);
         int columns = ColumnsFor(status.Nodes, static node => $"{node}");
-        long first = FirstColumn(status.Nodes, columns);
-        return Draw(await ReadAsync(group, status, first, columns, cancellation), first, status.Nodes.Max(static node => node.LastIndex));
+        long first = FirstColumn(status.Nodes, columns, entry);
+        long last = Math.Min(first + columns - 1, status.Nodes.Max(static node => node.LastIndex));
+        return Draw(await ReadAsync(group, status, first, columns, cancellation), first, last);
     }
 
     /// <summary>Reads what a picture shows of each log.</summary>
@@ -89,8 +91,12 @@ internal static class LogRows
         },
     };
 
-    public static long FirstColumn(IEnumerable<NodeStatus> nodes, int columns) =>
-        Math.Max(1, nodes.Max(static node => node.LastIndex) - columns + 1);
+    /// <summary>That of the end of the longest log, unless an entry that must be shown lies before it.</summary>
+    public static long FirstColumn(IEnumerable<NodeStatus> nodes, int columns, long? entry = null)
+    {
+        long ofEnd = Math.Max(1, nodes.Max(static node => node.LastIndex) - columns + 1);
+        return entry is { } index && index < ofEnd ? Math.Max(1, index - LeadingEntries) : ofEnd;
+    }
 
     /// <summary>Long names and large numbers leave room for fewer entries.</summary>
     private static int ColumnsFor(IReadOnlyList<NodeStatus> nodes, Func<NodeId, string> nameOf)

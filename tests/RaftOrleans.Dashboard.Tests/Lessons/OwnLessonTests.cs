@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace RaftOrleans.Dashboard.Tests;
@@ -33,6 +34,23 @@ public sealed class OwnLessonTests : DashboardTest
         ILocator value = Page.Locator(".lesson .entry.unsynced span", new() { HasText = "wwwwww" });
         await Assertions.Expect(value).ToBeVisibleAsync();
         Assert.True(await value.EvaluateAsync<bool>("span => span.scrollWidth <= span.clientWidth + 1"));
+    }
+
+    [BrowserFact]
+    public async Task The_logs_move_to_the_entry_that_a_step_is_about()
+    {
+        string terms = string.Join(", ", Enumerable.Repeat(1, 40));
+        string text = $$"""
+            group: { preset: paper, logs: { n1: [{{terms}}] } }
+            steps: [{ expect: { copies: { entry: "9", exactly: 1 } }, say: Look at entry 9. }, { wait: 1ms }]
+            """;
+        await VisitAsync("?view=scenarios");
+        await TeachersFile.ChooseAsync(Page, Encoding.UTF8.GetBytes(text));
+        await Assertions.Expect(Page.Locator(".lesson .words")).ToContainTextAsync("A scenario with 3 nodes");
+        await Page.Locator(".lesson button[data-main]").ClickAsync();
+
+        await Assertions.Expect(Page.Locator(".lesson .words")).ToContainTextAsync("Look at entry 9.");
+        await Assertions.Expect(Page.Locator(".logs-beside thead")).ToContainTextAsync(new Regex(@"8\s*9\s*10"));
     }
 
     [BrowserFact]

@@ -49,7 +49,7 @@ public sealed class ScenarioRunnerTests
             [
                 "step 2 (line 6): expected that the highest term is at most 0, but the term of n1 is 1",
                 "step 3 (line 7): expected that 'set x = 2' is of unknown outcome, but the write was applied at index 2",
-                "expectation 1 (line 9): expected that key 'x' holds 3, but a read on the leader returns 2",
+                "expectation 1 (line 9): expected that key 'x' holds 3, but a read of 'x' on the leader returns 2",
             ],
             result.Expectations.Select(expectation => expectation.ToString()));
     }

@@ -206,7 +206,7 @@ internal sealed partial class StoryCheck(Scenario scenario, Dictionary<string, i
             await lab.VisitAsync(point);
             NodeCopy[] nodes = await lab.InTurnAsync<NodeCopy[]>(() => [.. lab.Find(Group).Nodes.Select(NodeCopy.Of)]);
             LogWindow window = await reader.ReadNewestAsync(await group.GetStatusAsync(), lesson.Columns, default);
-            string[] rows = [.. await LogRows.ReadAsync(group, default)];
+            string[] rows = [.. await LogRows.ReadAsync(group, entry: null, default)];
             foreach ((LogRow row, NodeCopy node) in window.Rows.Zip(nodes))
             {
                 CheckCells(

@@ -24,6 +24,10 @@ internal sealed record StepTelling
     /// <summary>The <see cref="LogRows"/> at a stop, before its action; or null.</summary>
     public IReadOnlyList<string>? Logs { get; init; }
 
+    /// <summary>The index that the step is about, which a picture must show; or null.</summary>
+    [JsonIgnore]
+    public long? Entry { get; init; }
+
     /// <summary>The <see cref="FailureScene"/> of the run's first broken expectation; or null.</summary>
     public IReadOnlyList<string>? Failure { get; init; }
 }

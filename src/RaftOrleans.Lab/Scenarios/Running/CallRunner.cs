@@ -170,7 +170,8 @@ internal sealed class CallRunner(ScenarioRun run)
 
         IEnumerable<Operation> others = run.Operations.Operations.Where(operation => operation.Key == read.Key);
         LinearizabilityResult result = LinearizabilityChecker.Check(
-            new OperationHistory([.. others, read]), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
+            new OperationHistory(RunHistory.WithInitialWrites(run, [.. others, read])),
+            new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
         return result.Verdict == LinearizabilityVerdict.NotLinearizable;
     }
 

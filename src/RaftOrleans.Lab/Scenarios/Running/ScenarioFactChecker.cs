@@ -154,7 +154,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         (long value, NodeId highest) = Highest(fact, nodes, status);
         if (fact.Since is null)
         {
-            string relation = fact.Quantity == ScenarioQuantity.Inflight ? "to" : "of";
+            string relation = fact.Quantity == ScenarioQuantity.Inflight ? "from" : "of";
             return Judge(fact, value, $"the {fact.Noun} {relation} {run.Roles.Describe(highest)} is {value}");
         }
 
@@ -281,7 +281,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         bool holds = results.TrueForAll(result => result.Result.Answered is not null && AreEqual(result.Result.Json, fact.Json));
         (string Where, string Result)[] alike =
             [.. results.GroupBy(one => InWords(one.Result), static one => one.Where).Select(static same => (Prose.List(same), same.Key))];
-        return new Finding(holds, string.Join("; ", alike.Select(static read => $"a read on {read.Where} {read.Result}")))
+        return new Finding(holds, string.Join("; ", alike.Select(read => $"a read of '{fact.Key}' on {read.Where} {read.Result}")))
         {
             Outcome = new StepOutcome.Values(fact.Key, alike),
         };
@@ -306,7 +306,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         IReadOnlyList<Operation> operations = run.Operations.Operations;
         int answered = operations.Count(static operation => operation.Outcome != OperationOutcome.Info);
         LinearizabilityResult result = LinearizabilityChecker.Check(
-            RunHistory.Since(run.Begin, operations), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
+            RunHistory.Since(run.Begin, RunHistory.WithInitialWrites(run, operations)),
+            new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
         return result.Verdict switch
         {
             LinearizabilityVerdict.Linearizable =>

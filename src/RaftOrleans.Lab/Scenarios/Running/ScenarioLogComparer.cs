@@ -7,8 +7,7 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
 
     public async Task<Finding> CheckAsync(ScenarioFact.Copies fact, GroupStatus status)
     {
-        long index = fact.Entry.Number
-            + (fact.Entry.Mark is { } mark ? run.Moment(mark).Status.Nodes.Max(node => node.LastIndex) : 0);
+        long index = run.IndexOf(fact.Entry);
         List<(NodeId Node, LogLine Line)> holders = [];
         foreach (NodeStatus node in status.Nodes.Where(node => node.LastIndex >= index && node.Health != NodeHealth.Unreachable))
         {

@@ -115,6 +115,12 @@ internal sealed class ScenarioRun
     public Moment Moment(string mark) => _moments.GetValueOrDefault(mark)
         ?? throw new LabException(LabFailure.Invalid, $"the step that marks '{mark}' was repeated 0 times");
 
+    /// <exception cref="LabException">Its mark was not set.</exception>
+    public long IndexOf(EntryReference entry) =>
+        entry.Number + (entry.Mark is { } mark ? Moment(mark).Status.Nodes.Max(static node => node.LastIndex) : 0);
+
+    public bool HasMark(string mark) => _moments.ContainsKey(mark);
+
     public async Task<Moment> MarkAsync(string name)
     {
         GroupStatus status = await Events.CatchUpAsync(Cancellation);
@@ -377,7 +383,7 @@ internal sealed class ScenarioRun
                 operations.Count(operation => operation.Outcome == OperationOutcome.Info),
                 operations.Count(operation => operation.Outcome == OperationOutcome.Fail)),
             Elections = Events.Elections,
-            History = new OperationHistory(operations),
+            History = new OperationHistory(RunHistory.WithInitialWrites(this, operations)),
             Began = Begin,
             Trace = _options.RecordsAll ? [.. observed.Steps.Select(step => step with { Time = step.Time - Begin })] : [],
             Points = recorder.Points,

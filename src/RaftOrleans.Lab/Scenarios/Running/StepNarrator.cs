@@ -9,6 +9,11 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     private readonly PreparedText _text = new(isChanged);
     private readonly bool _hasStops = run.Scenario.HasNamedStops;
     private readonly bool _drawsLogs = isRead && run.Scenario.IsAboutLogs;
+    private readonly ScenarioStep? _end = run.Scenario.Expectations is [var first, ..]
+        ? first
+        : run.Scenario.Steps.LastOrDefault(step =>
+            step.Action is ScenarioAction.Expect(var fact) && (fact.IsAboutEntries || run.Scenario.Group.Logs is not null));
+
     private readonly HashSet<string> _toldViolations = new(StringComparer.Ordinal);
     private IReadOnlyList<string>? _logs;
     private bool _hasShownFailure;
@@ -17,8 +22,8 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     /// <returns>The stop at which a user who steps through the run waits, or null.</returns>
     public async Task<ScenarioStop?> BeginAsync(ScenarioStep step, bool waits)
     {
-        bool isEnd = !_hasStops && run.Scenario.Expectations is [var first, ..] && ReferenceEquals(first, step);
-        _logs = _drawsLogs && (step.Stop is not null || isEnd) ? await ReadLogsAsync() : null;
+        bool isEnd = !_hasStops && ReferenceEquals(_end, step);
+        _logs = _drawsLogs && (step.Stop is not null || isEnd) ? await ReadLogsAsync(step) : null;
         return waits && ScenarioStops.At(run.Scenario, step) is { } stop
             ? stop with { Question = Resolve(_text.QuestionOf(step)), Logs = _logs }
             : null;
@@ -39,7 +44,8 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
             Effect = entry.Report?.Effect,
             IsPrepared = say is not null && say == step.Say,
             Logs = _logs,
-            Failure = isBroken ? await FailureAsync(entry) : null,
+            Failure = isBroken ? await FailureAsync(step, entry) : null,
+            Entry = EntryOf(step),
         };
         _logs = null;
         return entry with { Question = Resolve(question), Say = resolved, Telling = telling };
@@ -125,7 +131,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         return null;
     }
 
-    private async Task<IReadOnlyList<string>?> FailureAsync(TimelineEntry entry)
+    private async Task<IReadOnlyList<string>?> FailureAsync(ScenarioStep step, TimelineEntry entry)
     {
         if (!isRead || _hasShownFailure)
         {
@@ -133,17 +139,24 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         }
 
         _hasShownFailure = true;
-        return await ReadLogsAsync() is { } logs
+        return await ReadLogsAsync(step) is { } logs
             ? FailureScene.Of(run.Events.Story(untilViolation: entry.Report?.Finding.IsViolation == true), run.Begin, logs)
             : null;
     }
 
-    private async Task<IReadOnlyList<string>?> ReadLogsAsync()
+    /// <summary>The index that a step's expectation or condition is about, or null.</summary>
+    private long? EntryOf(ScenarioStep step) =>
+        ((step.Action as ScenarioAction.Expect)?.Fact ?? step.When) is ScenarioFact.Copies { Entry: var entry }
+        && (entry.Mark is null || run.HasMark(entry.Mark))
+            ? run.IndexOf(entry)
+            : null;
+
+    private async Task<IReadOnlyList<string>?> ReadLogsAsync(ScenarioStep step)
     {
         try
         {
             await run.Events.CatchUpAsync(run.Cancellation);
-            return await LogRows.ReadAsync(run.Group, run.Cancellation);
+            return await LogRows.ReadAsync(run.Group, EntryOf(step), run.Cancellation);
         }
         catch (LabException)
         {
