@@ -55,6 +55,7 @@ internal static class ExploreTeller
         report.Bounds.SlowDisks,
         Thorough = !report.Bounds.SkipsDetours,
         Broken = report.Bounds.Broken?.Name,
+        report.Bounds.Variant,
         report.Progress.States,
         report.Progress.Steps,
         report.Progress.Waiting,
@@ -94,7 +95,8 @@ internal static class ExploreTeller
     }
 
     private static string Describe(ExplorationBounds bounds) =>
-        $"{Words.Count(bounds.Nodes, "node")}, {Words.Count(bounds.Terms, "term")}, {Words.Count(bounds.Writes, "write")}, {Crashes(bounds.Crashes)}"
+        Words.Count(bounds.Nodes, "node") + (bounds.Variant is { } variant ? $" of the variant '{variant}'" : "")
+        + $", {Words.Count(bounds.Terms, "term")}, {Words.Count(bounds.Writes, "write")}, {Crashes(bounds.Crashes)}"
         + (bounds.SlowDisks ? ", slow disks" : "");
 
     private static string Crashes(int count) => count == 1 ? "1 crash" : $"{count} crashes";

@@ -308,13 +308,14 @@ internal sealed class SearchCommands : ICommandGroup
         {
             RecordedSearchRun recorded = failing.Record();
             string name = Path.GetFileNameWithoutExtension(file);
-            files.Write(run, report => recorded.Evidence(Commands(file, report)), name, failing.ToJson(), recorded.Trace);
+            files.Write(
+                run, report => recorded.Evidence(Commands(file, report, run.VariantsWords)), name, failing.ToJson(), recorded.Trace);
         }
     }
 
-    private static IReadOnlyList<string> Commands(string file, string report) =>
+    private static IReadOnlyList<string> Commands(string file, string report, string variants) =>
     [
-        $"raft replay {FileOutput.Quoted(Path.GetFileName(file))}",
+        $"raft replay {FileOutput.Quoted(Path.GetFileName(file))}{variants}",
         $"raft diagram {FileOutput.Quoted(report)}.trace.ndjson -o trace.svg",
     ];
 

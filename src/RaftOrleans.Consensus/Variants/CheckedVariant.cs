@@ -45,6 +45,10 @@ internal sealed class CheckedVariant
         return ImmutableInterlocked.GetOrAdd(ref _quorums, new Membership(voters, [], [], []), _ => new VariantQuorums(this, voters));
     }
 
+    /// <summary>Stands for its quorums among n1 alone up to n1 to n10. Groups store it, so its formula must stay.</summary>
+    public ulong Mark() => CopyHash.Of(string.Concat(Enumerable.Range(1, VariantQuorums.MaxTabled)
+        .Select(size => QuorumsOf([.. Enumerable.Range(1, size).Select(NodeId.Of)]).Answers)));
+
     public bool Elects(NodeId[] nodes, ImmutableArray<NodeId> voters) => Ask(nameof(Elects), () => _variant.Elects(nodes, voters));
 
     public bool Commits(NodeId[] nodes, ImmutableArray<NodeId> voters) => Ask(nameof(Commits), () => _variant.Commits(nodes, voters));

@@ -28,8 +28,8 @@ internal sealed class VariantQuorums
     /// <summary>Whether these are Raft's own quorums.</summary>
     public bool AreMajorities { get; }
 
-    /// <summary>Differs for other answers about up to <see cref="MaxTabled"/> voters. It is stored, so its formula must stay.</summary>
-    public ulong Mark => CopyHash.Of(string.Concat((_elects ?? []).Concat(_commits ?? []).Select(static isQuorum => isQuorum ? '1' : '0')));
+    /// <summary>All answers as digits; empty for too many voters.</summary>
+    public string Answers => string.Concat((_elects ?? []).Concat(_commits ?? []).Select(static isQuorum => isQuorum ? '1' : '0'));
 
     public bool Elects(Func<NodeId, bool> has) => _elects?[BitsOf(has)] ?? _variant.Elects([.. _voters.Where(has)], _voters);
 

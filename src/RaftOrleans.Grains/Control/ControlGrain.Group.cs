@@ -65,7 +65,7 @@ internal sealed partial class ControlGrain
         {
             ServiceProvider.GetRequiredService<FaultGate>().Require($"run the variant '{variant}'");
             RequireVersion(ClusterVersions.Marks, "a variant");
-            specification = specification with { QuorumsMark = specification.MarkQuorums() };
+            specification = specification with { QuorumsMark = MarkOf(variant) };
         }
 
         await WhileCreatingAsync(async () =>
@@ -264,4 +264,17 @@ internal sealed partial class ControlGrain
     }
 
     private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{_name}'");
+
+    /// <returns>Null for a variant that is not loaded, which the creation then refuses.</returns>
+    private static ulong? MarkOf(string variant)
+    {
+        try
+        {
+            return KnownVariants.Find(variant)?.Mark();
+        }
+        catch (InvalidOperationException failure)
+        {
+            throw new LabException(LabFailure.Invalid, failure.Message, failure);
+        }
+    }
 }

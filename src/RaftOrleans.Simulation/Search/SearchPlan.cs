@@ -133,14 +133,14 @@ public sealed record SearchPlan
     internal SearchPlan WithDrawnMoves() => MovePlans.Draw(this, RandomFor(Seed, Part.Moves));
 
     /// <summary>
-    /// The same run with a variant. A change of members could make a quorum depend on a disk that is lost, so it has only one of both.
+    /// The same run with a variant. A change of members could make a quorum depend on a disk that is lost, so seeds take turns with both.
     /// Quorums may be wrong for one size alone, so every fifth seed has six to nine nodes.
     /// </summary>
     internal SearchPlan WithVariant(string? variant) => variant is null ? this : this with
     {
         Options = Options with { Variant = variant },
         Nodes = Seed % 5 == 0 ? 6 + (int)(Seed / 5 & 3) : Nodes,
-        Faults = Faults.HasFlag(FaultKinds.MembershipChanges) ? Faults & ~(FaultKinds.Wipes | FaultKinds.BitRot) : Faults,
+        Faults = WithOneOf(FaultKinds.MembershipChanges, FaultKinds.Wipes | FaultKinds.BitRot),
         Moves = Moves & ~SearchMoves.Calm,
     };
 
@@ -216,6 +216,12 @@ public sealed record SearchPlan
             Options = Options with { SleepAfter = Options.HeartbeatInterval * (0.01 + (2 * random.NextDouble())) },
             ThinkTime = Options.HeartbeatInterval * Clients * Pick(random, 2, 4, 16),
         };
+    }
+
+    private FaultKinds WithOneOf(FaultKinds first, FaultKinds second)
+    {
+        FaultKinds left = Seed % 2 == 0 ? first : second;
+        return (Faults & first) == FaultKinds.None || (Faults & second) == FaultKinds.None ? Faults : Faults & ~left;
     }
 
     /// <summary>New kinds are drawn separately and for some runs only, so that most seeds give the same run as before.</summary>

@@ -76,9 +76,14 @@ public sealed class SwarmSearch
     private static SearchResult Execute(SearchPlan plan, BrokenRule? broken)
     {
         SearchResult result = SearchRun.Execute(plan, broken);
-        return plan.Options.Variant is null
-            ? result
-            : result with { StandardCosts = SearchRun.Execute(plan with { Options = plan.Options with { Variant = null } }, broken).Costs };
+        if (plan.Options.Variant is null)
+        {
+            return result;
+        }
+
+        SearchResult standard = SearchRun.Execute(plan with { Options = plan.Options with { Variant = null } }, broken);
+        SearchResult told = result.Violations.Count == 0 && standard.Violations.Count > 0 ? standard : result;
+        return told with { StandardCosts = standard.Costs };
     }
 
     private void Work(Action<SwarmProgress>? progress, CancellationToken cancellation)

@@ -110,22 +110,22 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     [Fact]
     public async Task An_exploration_names_a_variant_that_fails_at_the_start()
     {
-        new Rebuilt("no-quorum", needed: 9).Register();
+        new Odd("no-quorum", size: 3, needed: 9).Register();
 
         (await RunAsync("explore", "--variant", "no-quorum")).EndsWith(1).Says("the variant 'no-quorum' accepts no quorum");
     }
 
     [Theory]
-    [InlineData(2, true)]
-    [InlineData(1, false)]
+    [InlineData(3, true)]
+    [InlineData(4, false)]
     public async Task A_node_starts_with_a_rebuilt_variant_only_if_its_quorums_are_the_same(int needed, bool starts)
     {
         string name = $"rebuilt-{needed}";
-        await host.Lab.CreateGroupAsync(new() { Name = name, Options = new Rebuilt(name, 2).ApplyTo(RaftOptions.Default) });
+        await host.Lab.CreateGroupAsync(new() { Name = name, Options = new Odd(name, 5, 3).ApplyTo(RaftOptions.Default) });
         ILabGroup group = host.Lab.Group(name);
         await group.CrashAsync(NodeId.Of(1));
 
-        new Rebuilt(name, needed).Register();
+        new Odd(name, size: 5, needed).Register();
         await group.RestartAsync(NodeId.Of(1));
 
         NodeStatus node = (await group.GetStatusAsync()).Node(NodeId.Of(1));
@@ -134,14 +134,55 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
         Assert.Equal(!starts, $"{node}".Contains("has other quorums than when the group was created", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(2, 0)]
+    [InlineData(3, 1)]
+    public async Task A_node_is_replaced_only_if_the_others_can_commit_without_it(int needed, int incarnationsKept)
+    {
+        new Odd($"commits-{needed}", size: 3, needed).Register();
+        await using SimulatedHost simulated = await SimulatedHost.StartAsync();
+        await simulated.RaftAsync($"groups create odd --variant commits-{needed}");
+        await simulated.RaftAsync("set x 1 --group odd");
+
+        Raft replace = await Raft.RunAsync(simulated.Options, "replace", "n3", "--group", "odd");
+
+        GroupStatus status = await simulated.Lab.Group("odd").GetStatusAsync();
+        Assert.Equal(incarnationsKept, status.Nodes.Count(static node => node.Id == NodeId.Of(3)));
+        Assert.Equal(needed == 3, replace.Error.Contains("no quorum of the variant", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_leader_that_serves_with_half_of_the_nodes_does_not_count_as_lost()
+    {
+        string file = Path.Combine(_folder, "half.yaml");
+        await File.WriteAllTextAsync(file, """
+            group: { nodes: 4, variant: flexible-quorums }
+            workload: { rate: 20, reads: 0 }
+            steps: [when: { leader: agreed }, transfer: n1, wait: 500ms, measure, crash: [n3, n4], wait: 2s,
+                    crash: n1, restart: [n3, n4], when: { leader: agreed }]
+            """);
+
+        JsonElement measures = (await RunAsync("scenario", "run", file, "--json")).Succeeds().Json.GetProperty("measures");
+
+        Assert.InRange(measures.GetProperty("election_ms").GetDouble(), 100, 1_000);
+    }
+
+    [Fact]
+    public async Task A_proof_names_its_variant() => Assert.Contains(
+        "2 nodes of the variant 'flexible-quorums'",
+        string.Join(' ', (await RunAsync("explore", "--variant", "flexible-quorums", "--nodes", "2")).Succeeds().Lines),
+        StringComparison.Ordinal);
+
     private static string Sample(string name) => Path.Combine(RepositoryTop.Find(), "samples", "Variants", $"{name}.yaml");
 
     private static Task<Raft> RunAsync(params string[] words) => Raft.RunAsync(new RunOptions(null), [.. words, "--variants", Library]);
 
-    private sealed class Rebuilt(string name, int needed) : RaftVariant
+    /// <summary>It differs from Raft only for one number of voters.</summary>
+    private sealed class Odd(string name, int size, int needed) : RaftVariant
     {
         public override string Name => name;
 
-        public override bool Commits(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters) => nodes.Count >= needed;
+        public override bool Commits(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters) =>
+            voters.Count == size ? nodes.Count >= needed : base.Commits(nodes, voters);
     }
 }

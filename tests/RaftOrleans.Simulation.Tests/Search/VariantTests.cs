@@ -211,6 +211,18 @@ public sealed class VariantTests
     }
 
     [Fact]
+    public void The_search_does_not_wait_for_a_timeout_of_a_day() => Assert.Equal(
+        64 * RaftOptions.Default.ElectionTimeoutMax, new Sleepy().ApplyTo(RaftOptions.Default).LongestTimeout([N1]));
+
+    [Fact]
+    public void Seeds_take_turns_with_changes_of_members_and_lost_disks()
+    {
+        SwarmSearchOptions search = new() { Variant = "flexible-quorums", Faults = FaultKinds.MembershipChanges | FaultKinds.Wipes };
+
+        Assert.Equal([FaultKinds.MembershipChanges, FaultKinds.Wipes], [search.PlanOf(1).Faults, search.PlanOf(2).Faults]);
+    }
+
+    [Fact]
     public void Quorums_that_are_wrong_only_for_nine_voters_are_found()
     {
         new Sets("nine", commits: static (nodes, voters) => nodes.Count >= (voters.Count == 9 ? 4 : (voters.Count / 2) + 1)).Register();
@@ -243,6 +255,13 @@ public sealed class VariantTests
     }
 
     private delegate bool IsQuorum(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters);
+
+    private sealed class Sleepy : RaftVariant
+    {
+        public override string Name => "sleepy";
+
+        public override TimeSpan ElectionTimeout(VariantNode node, TimeSpan drawn, int elections) => TimeSpan.FromDays(1);
+    }
 
     private sealed class Sets(string name, IsQuorum? elects = null, IsQuorum? commits = null) : RaftVariant
     {

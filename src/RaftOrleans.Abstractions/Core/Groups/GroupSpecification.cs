@@ -122,15 +122,14 @@ public sealed record GroupSpecification
     /// <param name="typed">The name of a variant as a user has typed it, or null.</param>
     internal GroupSpecification WithVariant(string? typed) => this with { Options = Options with { Variant = KnownVariants.Read(typed) } };
 
-    /// <summary>The mark of the quorums that the loaded variant gives its founders; null without one.</summary>
-    internal ulong? MarkQuorums() => KnownVariants.Find(Options.Variant)
-        ?.QuorumsOf([.. Enumerable.Range(1, Math.Min(Nodes, VariantQuorums.MaxTabled)).Select(NodeId.Of)]).Mark;
-
     /// <summary>Why its nodes must not start with the variants of this process; null if they may.</summary>
-    internal string? WhyNotVariant() => KnownVariants.WhyNot(Options.Variant) ?? (QuorumsMark is null || QuorumsMark == MarkQuorums()
-        ? null
-        : $"the variant '{Options.Variant}' has other quorums than when the group was created, which could lose committed entries; "
-            + "load the earlier build, or delete the group");
+    internal string? WhyNotVariant() => KnownVariants.Find(Options.Variant) switch
+    {
+        null => KnownVariants.WhyNot(Options.Variant),
+        var variant when QuorumsMark is null || QuorumsMark == variant.Mark() => null,
+        _ => $"the variant '{Options.Variant}' has other quorums than when the group was created, which could lose committed entries; "
+            + "load the earlier build, or delete the group",
+    };
 
     private void CheckLog(int node, IReadOnlyList<long>? terms, List<string> errors)
     {

@@ -20,8 +20,8 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
         {
             NodeStatus[] running = [.. status.Nodes.Where(static node => node.Health == NodeHealth.Running)];
             NodeId[] voters = [.. running.MaxBy(static node => node.MembershipIndex)?.Membership?.Voters ?? []];
-            IEnumerable<TimeSpan> stalls = running.Where(node => voters.Contains(node.Id)).Select(static node => node.Disk.Stall);
-            return stalls.Order().ElementAtOrDefault(voters.Length / 2);
+            return running.Select(static node => node.Disk.Stall).Order()
+                .FirstOrDefault(stall => Commit(voters, running.Where(node => node.Disk.Stall <= stall).Select(static node => node.Id)));
         }
     }
 
@@ -31,13 +31,16 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
     /// <param name="tooSlow">A process that takes this long for each input counts as not running.</param>
     public bool ReachesMajority(NodeStatus node, TimeSpan tooSlow)
     {
-        IReadOnlyList<NodeId> voters = [.. node.Membership?.Voters ?? []];
-        int reached = status.Nodes.Count(other => voters.Contains(other.Id)
-            && Runs(other) && Table.Replicates(node.Id, other.Id));
-        return Runs(node) && 2 * reached > voters.Count;
+        NodeId[] voters = [.. node.Membership?.Voters ?? []];
+        IEnumerable<NodeId> reached = status.Nodes.Where(other => Runs(other) && Table.Replicates(node.Id, other.Id))
+            .Select(static other => other.Id);
+        return Runs(node) && Commit(voters, reached);
 
         bool Runs(NodeStatus one) => one.Health == NodeHealth.Running && one.StepTime < tooSlow;
     }
+
+    private bool Commit(NodeId[] voters, IEnumerable<NodeId> nodes) =>
+        Quorum.ToCommit(Membership.Of(voters), status.Variant).IsMetBy(nodes);
 }
 
 /// <summary>What one step has done to the faults in force.</summary>

@@ -181,8 +181,7 @@ public static class ReplacedNode
         }
 
         NodeId fullest = status.Nodes.Where(static other => other.Health == NodeHealth.Running).MaxBy(static other => other.LastApplied)!.Id;
-        int others = membership.Voters.Count(
-            voter => voter.Number != node.Number && status.Nodes.Any(other => other.Id == voter && other.Health == NodeHealth.Running));
+        int others = membership.Voters.Count(voter => IsOther(status, voter, node));
         if (others <= membership.Voters.Length / 2)
         {
             bool areSilent = status.Nodes.Any(other => other.Id.Number != node.Number && other.Health == NodeHealth.Unreachable);
@@ -192,14 +191,25 @@ public static class ReplacedNode
                 + $"restart the missing voters, or keep the files of {fullest} for `raft recover` if they are lost for good");
         }
 
+        if (status.Variant is { } variant && !AreQuorums(KnownVariants.Find(variant)?.QuorumsOf(membership.Voters)))
+        {
+            throw Refusal(KnownVariants.WhyNot(variant) ?? $"the other running voters are no quorum of the variant '{variant}'");
+        }
+
         if (!GroupMembers.CanElect(status with { Nodes = [.. status.Nodes.Where(other => other.Id.Number != node.Number)] }, network))
         {
             throw Refusal("cut or clogged links leave the others without a majority; run `raft heal` first");
         }
 
+        bool AreQuorums(VariantQuorums? quorums) => quorums is not null
+            && quorums.Elects(voter => IsOther(status, voter, node)) && quorums.Commits(voter => IsOther(status, voter, node));
+
         LabException Refusal(string why) => new(
             LabFailure.Conflict, $"{node} cannot be replaced, and its disk stays as it is, because {why}");
     }
+
+    private static bool IsOther(GroupStatus status, NodeId voter, NodeId replaced) =>
+        voter.Number != replaced.Number && status.Nodes.Any(other => other.Id == voter && other.Health == NodeHealth.Running);
 
     private static bool HasCaughtUp(GroupStatus status, NodeId node, bool votes)
     {
