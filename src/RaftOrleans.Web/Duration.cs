@@ -7,7 +7,7 @@ namespace RaftOrleans.Web;
 public static class Duration
 {
     /// <summary>What is allowed, in words for an error message.</summary>
-    public const string Allowed = DurationText.Allowed;
+    public const string Allowed = "a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff";
 
     /// <summary>Reads a duration.</summary>
     /// <param name="value">The duration, when the answer is true; never negative.</param>
