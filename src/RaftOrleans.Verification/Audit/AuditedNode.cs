@@ -145,7 +145,7 @@ internal sealed class AuditedNode
                 case RequestVoteReply reply: _voter.Sent(reply); break;
                 case AppendEntriesReply or InstallSnapshotReply: _follower.Sent(message); break;
                 case ReadIndexRequest request: Reads.Sent(request); break;
-                case ReadIndexReply: break;
+                case ReadIndexReply reply: Reads.Sent(reply); break;
                 case var _ when _leader?.Term == message.Term: _leader.Sent(message); break;
                 default: Report("append", $"{Id} does not lead term {message.Term}", $"it sends {message}"); break;
             }

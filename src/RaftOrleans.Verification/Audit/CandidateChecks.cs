@@ -8,6 +8,9 @@ internal sealed class CandidateChecks(AuditedNode node)
     /// <summary>The votes and PreVotes that have reached it for its current or next term.</summary>
     private readonly List<RequestVoteReply> _granted = [];
 
+    /// <summary>The ends of its log when it has asked for PreVotes. A request may wait for the disk while the log changes.</summary>
+    private readonly HashSet<LogPosition> _askedWith = [];
+
     /// <summary>Its latest candidacy.</summary>
     private (long Term, LogPosition Log, bool MayForce, bool IsOperator) _stood;
 
@@ -20,6 +23,12 @@ internal sealed class CandidateChecks(AuditedNode node)
         if (node.Taken is RequestVoteReply { IsGranted: true } reply && reply.Term >= before.Term)
         {
             _granted.Add(reply);
+        }
+
+        if (after.Role == Role.PreCandidate && before.Role != Role.PreCandidate)
+        {
+            _askedWith.Add(after.Log.End);
+            CheckIsVoter("asks for PreVotes");
         }
 
         if (after.Term > before.Term)
@@ -55,6 +64,11 @@ internal sealed class CandidateChecks(AuditedNode node)
 
     public void Sent(RequestVote request)
     {
+        if (request.IsPreVote && request.LastLog != node.After.Log.End && !_askedWith.Contains(request.LastLog))
+        {
+            node.Report("candidate", $"the log of {node.Id} ends at {node.After.Log.End}", $"it sends {request}");
+        }
+
         if (request.IsPreVote || request.Term != _stood.Term)
         {
             return;
@@ -94,16 +108,24 @@ internal sealed class CandidateChecks(AuditedNode node)
                 "it begins that term");
         }
 
-        // A removed node may stand until it knows that its removal is committed.
-        LogPrefix log = before.Log.Configured;
-        while (!log.Membership.IsVoter(node.Id) && log.Index > before.Commit)
+        if (before.Role != Role.PreCandidate)
+        {
+            CheckIsVoter($"stands in term {after.Term}");
+        }
+    }
+
+    /// <summary>A removed node may stand until it knows that its removal is committed.</summary>
+    private void CheckIsVoter(string deed)
+    {
+        LogPrefix log = node.Before.Log.Configured;
+        while (!log.Membership.IsVoter(node.Id) && log.Index > node.Before.Commit)
         {
             log = log.Before!.Configured;
         }
 
-        if (!log.Membership.IsVoter(node.Id) && before.Role != Role.PreCandidate)
+        if (!log.Membership.IsVoter(node.Id))
         {
-            node.Report("candidate", $"{node.Id} is not a voter among {log.Membership}", $"it stands in term {after.Term}");
+            node.Report("candidate", $"{node.Id} is not a voter among {log.Membership}", $"it {deed}");
         }
     }
 

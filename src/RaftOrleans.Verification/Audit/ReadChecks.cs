@@ -6,6 +6,9 @@ internal sealed class ReadChecks(AuditedNode node)
     /// <summary>The order in which it has sent its requests for a read index.</summary>
     private readonly Dictionary<long, int> _requests = [];
 
+    /// <summary>The requests for a read index that it has taken as leader.</summary>
+    private readonly Dictionary<(NodeId From, long Request), Arrival> _asked = [];
+
     /// <summary>The place of the latest request that has had a reply; 0 for none.</summary>
     private int _answered;
 
@@ -15,9 +18,36 @@ internal sealed class ReadChecks(AuditedNode node)
         {
             _answered = Math.Max(_answered, _requests.GetValueOrDefault(reply.Request));
         }
+        else if (node.Taken is ReadIndexRequest request && node.After.Role == Role.Leader)
+        {
+            // A reply may be to any copy of the request, so the first one counts.
+            _asked.TryAdd((request.From, request.Request), Arrive(request.MayUseLease));
+        }
     }
 
     public void Sent(ReadIndexRequest request) => _requests.TryAdd(request.Request, _requests.Count + 1);
+
+    public void Sent(ReadIndexReply reply)
+    {
+        if (!reply.IsGranted)
+        {
+            return;
+        }
+
+        if (!_asked.TryGetValue((reply.To, reply.Request), out Arrival arrival))
+        {
+            node.Report("read round", $"{node.Id} has not led when {reply.To} asked for a read index", $"it sends {reply}");
+            return;
+        }
+
+        // The request shows that the follower was still in this term after its read began.
+        bool areEnough = node.Quorums.MeetElections(
+            arrival.Node.Log.Membership, (node.Id, reply.To), static (voter, pair) => voter == pair.Id || voter == pair.To);
+        if (!areEnough)
+        {
+            CheckRound(arrival, $"it grants {reply.To} a read index");
+        }
+    }
 
     /// <returns>The check of the answer.</returns>
     public Action<ReadAnswer> Begin(ReadRequest request)
@@ -27,8 +57,18 @@ internal sealed class ReadChecks(AuditedNode node)
             return answer => CheckState(request, answer);
         }
 
+        Arrival arrival = Arrive(request.Consistency == ReadConsistency.Lease);
+        return answer =>
+        {
+            Check(arrival, answer);
+            CheckState(request, answer);
+        };
+    }
+
+    private Arrival Arrive(bool mayUseLease)
+    {
         LeaderChecks? leader = node.Leadership;
-        bool isLease = request.Consistency == ReadConsistency.Lease && node.Options is { Leases: true, LeaderStickiness: true };
+        bool isLease = mayUseLease && node.Options is { Leases: true, LeaderStickiness: true };
         long round = leader?.Round + 1 ?? 0;
         if (isLease && leader is { HasTransferred: false })
         {
@@ -36,12 +76,7 @@ internal sealed class ReadChecks(AuditedNode node)
                 node.Machine.Now - (node.Options.Promise / node.Options.LeaseDriftBound) - TimeSpan.FromTicks(1));
         }
 
-        Arrival arrival = new(node.After, leader, round, _requests.Count, node.Group.Committed, isLease);
-        return answer =>
-        {
-            Check(arrival, answer);
-            CheckState(request, answer);
-        };
+        return new Arrival(node.After, leader, round, _requests.Count, node.Group.Committed, isLease);
     }
 
     private void CheckState(in ReadRequest request, in ReadAnswer answer)
@@ -89,10 +124,18 @@ internal sealed class ReadChecks(AuditedNode node)
         {
             node.Report("read round", $"no leader has answered a request that {node.Id} sent after a read began", "it answers the read");
         }
-        else if (arrival.Node.Log.Configured == arrival.Leadership!.Log.Configured && !arrival.Leadership.IsConfirmed(arrival.Round))
+        else
+        {
+            CheckRound(arrival, "it answers the read");
+        }
+    }
+
+    private void CheckRound(in Arrival arrival, string deed)
+    {
+        if (arrival.Leadership is { } leader && arrival.Node.Log.Configured == leader.Log.Configured && !leader.IsConfirmed(arrival.Round))
         {
             string since = arrival.IsLease ? "within its lease" : "after a read began";
-            node.Report("read round", $"no majority has acknowledged a message that {node.Id} sent {since}", "it answers the read");
+            node.Report("read round", $"no majority has acknowledged a message that {node.Id} sent {since}", deed);
         }
     }
 

@@ -10,6 +10,9 @@ internal sealed class StorageChecks(AuditedNode node)
     private (long Term, NodeId Vote, LogPrefix Log, long Base, long Snapshot)? _written;
     private int _overdue;
 
+    /// <summary>The applied entries after the snapshot, and the limit of the options that they have reached, or null.</summary>
+    private (long After, long UpTo, string? Limit) _unsaved;
+
     private long SnapshotEnd => node.Node.Snapshot?.Last.Index ?? 0;
 
     /// <param name="isSettled">Whether it has no write in flight.</param>
@@ -20,9 +23,13 @@ internal sealed class StorageChecks(AuditedNode node)
             CheckWrite();
         }
 
-        long entries = node.Node.LastApplied - SnapshotEnd;
-        bool isDue = node.Options.SnapshotEntries > 0 && entries >= node.Options.SnapshotEntries && node.Machine.HasQuickState;
-        if (!isDue)
+        (long after, long upTo) = (SnapshotEnd, node.Node.LastApplied);
+        if ((after, upTo) != (_unsaved.After, _unsaved.UpTo) || node.Source == InputSource.Caller)
+        {
+            _unsaved = (after, upTo, FindReachedLimit(after, upTo));
+        }
+
+        if (_unsaved.Limit is null || !node.Machine.HasQuickState)
         {
             _overdue = 0;
         }
@@ -30,9 +37,24 @@ internal sealed class StorageChecks(AuditedNode node)
         {
             node.Report(
                 "compaction",
-                $"a snapshot is due after {node.Options.SnapshotEntries} entries",
-                $"{node.Id} has applied {entries} since its last, and takes none");
+                $"a snapshot is due after {_unsaved.Limit}",
+                $"{node.Id} has applied {upTo - after} entries since its last, and takes none");
         }
+    }
+
+    private string? FindReachedLimit(long after, long upTo)
+    {
+        RaftOptions options = node.Options;
+        if (options.SnapshotEntries > 0 && upTo - after >= options.SnapshotEntries)
+        {
+            return $"{options.SnapshotEntries} entries";
+        }
+
+        // Most logs are far below the limit, which spares the search for the two entries.
+        (LogTree logs, LogPrefix log) = (node.Group.Logs, node.After.Log);
+        bool isLarge = options.SnapshotBytes > 0 && log.Bytes >= options.SnapshotBytes
+            && logs.Cut(log, upTo).Bytes - logs.Cut(log, after).Bytes >= options.SnapshotBytes;
+        return isLarge ? $"{options.SnapshotBytes} bytes" : null;
     }
 
     private void CheckWrite()

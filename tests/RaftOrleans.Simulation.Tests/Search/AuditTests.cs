@@ -50,9 +50,15 @@ public sealed class AuditTests
 
     [Theory]
     [MemberData(nameof(TamperedRules))]
-    public void A_changed_message_or_counter_breaks_its_rule(string rule) =>
-        AssertBreaks(
-            rule, plan => SearchRun.Execute(plan, null, new SearchObserver { AtBegin = group => group.Stepped += Tamperings[rule] }));
+    public void A_changed_message_or_counter_breaks_its_rule(string rule) => AssertBreaks(rule, Tamperings[rule]);
+
+    [Fact]
+    public void A_request_for_PreVotes_with_a_false_log_breaks_its_rule() => AssertBreaks("candidate", Forge<RequestVote>(
+        static ask => ask.IsPreVote ? new RequestVote(ask.From, ask.To, ask.Term, ask.From, new(9, 9), true, false) : ask));
+
+    [Fact]
+    public void A_read_index_that_is_granted_without_a_round_breaks_its_rule() => AssertBreaks("read round", static plan =>
+        SearchRun.Execute(plan, null, new SearchObserver { AtBegin = GrantAtOnce }));
 
     [Theory]
     [InlineData("change-before-own-commit", "change")]
@@ -117,6 +123,9 @@ public sealed class AuditTests
             SearchWorld.Begin(plan, bug, new SearchObserver()).Group.Audit is not null;
     }
 
+    private static void AssertBreaks(string rule, Action<RaftNode, NodeOutput> tamper) =>
+        AssertBreaks(rule, plan => SearchRun.Execute(plan, null, new SearchObserver { AtBegin = group => group.Stepped += tamper }));
+
     private static void AssertBreaks(string rule, Func<SearchPlan, SearchResult> run) => Assert.Contains(
         Enumerable.Range(1, Seeds).Select(static seed => new SwarmSearchOptions().PlanOf(seed)).SelectMany(plan => run(plan).Violations)
             .Select(static violation => violation.Conflict),
@@ -135,6 +144,23 @@ public sealed class AuditTests
             group.Stepped += (node, output) =>
                 audit.Check(NodeView.Of(node), started.Add(node) ? null : [.. output.Messages.Select(OutputView.PromiseOf)]);
         }
+    }
+
+    private static void GrantAtOnce(SimulatedGroup group)
+    {
+        Message? arrived = null;
+        group.MessageArrived = message => arrived = message;
+        group.Stepped += (node, output) =>
+        {
+            // A leader opens a round for the read, and would have to wait for its acknowledgements.
+            if (arrived is ReadIndexRequest ask && ask.To == node.Id && node.Role == Role.Leader && ask.Term == node.Term
+                && output.Messages.Exists(static sent => sent is AppendEntries) && node.Membership.Voters.Length > 3)
+            {
+                output.Messages.Add(new ReadIndexReply(node.Id, ask.From, node.Term, ask.Request, isGranted: true, node.CommitIndex));
+            }
+
+            arrived = null;
+        };
     }
 
     private static void Force(SimulatedGroup group, Message message)

@@ -9,15 +9,19 @@ public sealed class AuditedStepTests
     private static readonly NodeId Id = NodeId.Of(1);
     private readonly List<string> _conflicts = [];
 
-    [Fact]
-    public void A_node_that_takes_no_snapshot_when_one_is_due_breaks_compaction()
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0, 5)]
+    public void A_node_that_takes_no_snapshot_when_one_is_due_breaks_compaction(int entries, int bytes)
     {
         (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
-        node.ChangeOptions(node.Options with { SnapshotEntries = 1 }, default);
+        node.Propose(1, KeyValueCommand.Set("x", "1"), default);
+        Store(node, audit, Turn(node, audit));
+        node.ChangeOptions(node.Options with { SnapshotEntries = entries, SnapshotBytes = bytes }, default);
 
         for (int turn = 0; turn < 10; turn++)
         {
-            audit.Took(node, InputSource.Host, null, new NodeOutput());
+            audit.Took(node, InputSource.Caller, null, new NodeOutput());
         }
 
         Assert.EndsWith("(rule 'compaction')", Assert.Single(_conflicts), StringComparison.Ordinal);

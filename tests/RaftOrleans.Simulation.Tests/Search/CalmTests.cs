@@ -71,6 +71,22 @@ public sealed class CalmTests
         group.Stepped += (_, output) => group.Costs += new GroupCosts { Terms = output.Reads.Count });
 
     [Fact]
+    public void A_group_that_gets_stuck_between_the_tasks_is_not_passed()
+    {
+        SearchResult result = Run(static group => group.Stepped += (_, output) =>
+        {
+            // The only crash of this run is that of the follower which is to be repaired.
+            if (group.Nodes.Any(static node => node.Process == ProcessState.Crashed) && group.World.Now > Plan.FaultTime)
+            {
+                output.Proposals.Clear();
+            }
+        });
+
+        Violation violation = Assert.Single(result.Violations);
+        Assert.Equal((SafetyProperty.Liveness, "a write is never applied"), (violation.Property, violation.Conflict));
+    }
+
+    [Fact]
     public void A_node_of_the_user_may_cost_anything()
     {
         SimulatedGroupSettings settings = new() { Guest = static _ => new BuiltInNode(), StateMachine = static () => new GuestStore() };

@@ -17,7 +17,10 @@ internal enum CalmTask
 /// <param name="Writes">How many writes it has made, or has made a follower miss.</param>
 internal sealed record Overrun(CalmTask Task, int Writes, CostBound Bound);
 
-/// <summary>Gives a healed group one task after the other, and reports one that costs more than its <see cref="CostBounds"/>.</summary>
+/// <summary>
+/// Gives a healed group one task after the other, and reports one that costs more than its <see cref="CostBounds"/>. A group that gets
+/// stuck between the tasks violates liveness.
+/// </summary>
 /// <param name="patience">How long anything may take that is not measured.</param>
 internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
 {
@@ -91,6 +94,7 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
             Await(IsSettled, patience);
         }
 
+        ReportStuck("no leader keeps all members for an election timeout");
         return false;
     }
 
@@ -112,7 +116,7 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
 
     /// <summary>Just after a write, the follower does not know that it is committed.</summary>
     private bool MeasureFollowerRead(SimulatedNode follower) =>
-        Await(Write(1), patience) && Measure(CalmTask.FollowerRead, 0, Bounds.FollowerRead(), () => Read(follower));
+        RequireWrite() && Measure(CalmTask.FollowerRead, 0, Bounds.FollowerRead(), () => Read(follower));
 
     private bool MeasureWrites(int count) => Measure(CalmTask.Writes, count, Bounds.Writes(count, Command.Length), () => Write(count));
 
@@ -123,13 +127,13 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
         absent.Crash();
         for (int i = 0; i < ManyWrites; i++)
         {
-            if (group.Leader is null || !Await(Write(1), patience))
+            if (!RequireWrite())
             {
                 return;
             }
         }
 
-        if (!Await(IsSettled, patience) || !Measure(CalmTask.Transfer, ManyWrites, Bounds.Transfer(), () => TransferTo(successor)))
+        if (!RequireSettled() || !Measure(CalmTask.Transfer, ManyWrites, Bounds.Transfer(), () => TransferTo(successor)))
         {
             return;
         }
@@ -199,7 +203,30 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
                 new Violation(SafetyProperty.Cost, World.Now, $"without faults, {NameOf(task, writes)} may take {allowed}", found));
         }
 
-        return Await(IsSettled, patience);
+        return RequireSettled();
+    }
+
+    private bool RequireWrite() => Require(group.Leader is null ? static () => false : Write(1), "a write is never applied");
+
+    private bool RequireSettled() => Require(IsSettled, "the nodes do not come to agree");
+
+    private bool Require(Func<bool> condition, string otherwise)
+    {
+        if (Await(condition, patience))
+        {
+            return true;
+        }
+
+        ReportStuck(otherwise);
+        return false;
+    }
+
+    private void ReportStuck(string how)
+    {
+        if (group.Violations.Count == 0)
+        {
+            group.Report(new Violation(SafetyProperty.Liveness, World.Now, "the group has recovered, and has no fault any more", how));
+        }
     }
 
     private static (string, string)? Excess(string unit, long? allowed, long used) =>
