@@ -17,6 +17,9 @@ public sealed class RaftProbes
 
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromSeconds(2);
 
+    /// <summary>Enough for another silo to end its wait, serve its last requests and begin its stop.</summary>
+    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(15);
+
     private readonly ClusterSurvey _survey;
     private readonly HealthCheckService _checks;
     private readonly string _silo;
@@ -74,8 +77,9 @@ public sealed class RaftProbes
     private async Task<(int, string)> HasStartedAsync(TimeSpan maxWait, CancellationToken cancellation)
     {
         TimeSpan waited = _time.GetElapsedTime(_firstAsked.Value);
-        ClusterReport report = (await _survey().WaitAsync(cancellation)).Report;
-        bool waitsInVain = waited >= MaxWaitForAbsent && report.Silos.Any(static silo => !silo.IsRunning && silo.Nodes > 0);
+        ClusterView cluster = await _survey().WaitAsync(cancellation);
+        ClusterReport report = cluster.Report;
+        bool waitsInVain = waited >= MaxWaitForAbsent && report.Silos.Any(other => other.Nodes > 0 && cluster.IsGone(other.Name, _silo));
         return Answer(report.MayStopSilo || waitsInVain || waited >= maxWait, report.Summary);
     }
 
@@ -86,7 +90,16 @@ public sealed class RaftProbes
         while (need is not null && _time.GetElapsedTime(start) < maxWait)
         {
             await Task.Delay(LookAgainAfter, _time, cancellation);
-            need = await WhyNeededAsync(cancellation);
+            ClusterView cluster = await _survey().WaitAsync(cancellation);
+            need = new SiloNeed(cluster, _silo).Reason;
+            if (need is null)
+            {
+                // The return of one silo frees all that have waited for it. They take turns, so that each sees the stop of the one before.
+                TimeSpan turn = Turn * cluster.Report.Silos.Count(other => other.Nodes > 0 && string.CompareOrdinal(other.Name, _silo) < 0);
+                long left = Math.Max(0, (maxWait - _time.GetElapsedTime(start)).Ticks);
+                await Task.Delay(TimeSpan.FromTicks(Math.Min(turn.Ticks, left)), _time, cancellation);
+                need = await WhyNeededAsync(cancellation);
+            }
         }
 
         // After the check, so that silos that are all stopped together all pass it.

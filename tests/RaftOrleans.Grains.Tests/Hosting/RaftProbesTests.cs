@@ -21,7 +21,7 @@ public sealed class RaftProbesTests : IDisposable
             .AddCheck(RaftHealthChecks.Ready, static () => HealthCheckResult.Healthy("it serves"))
             .AddCheck(RaftHealthChecks.Cluster, static () => HealthCheckResult.Degraded("no reserve"))
             .Services.BuildServiceProvider();
-        _probes = new RaftProbes(() => Task.FromResult(_view), _services.GetRequiredService<HealthCheckService>(), "a", _time);
+        _probes = ProbesOf("a");
     }
 
     public void Dispose() => _services.Dispose();
@@ -75,6 +75,42 @@ public sealed class RaftProbesTests : IDisposable
         Assert.Equal((200, text), await hook);
     }
 
+    [Fact]
+    public async Task A_new_silo_keeps_waiting_for_one_that_only_answers_late()
+    {
+        _view = new ClusterView(["g"], ["a", "b", "c"], View("ab").Reports, KeeperReport.None);
+
+        Assert.Equal(503, await StatusAsync("started"));
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal(503, await StatusAsync("started"));
+    }
+
+    [Fact]
+    public async Task Two_silos_that_have_waited_for_a_third_stop_one_after_the_other()
+    {
+        _view = View("ab");
+
+        // Without a context, the clock runs the continuations itself.
+        (bool first, bool secondTooEarly, bool second) = await Task.Run(() =>
+        {
+            Task a = _probes.AnswerAsync("before-stop", MaxWait), b = ProbesOf("b").AnswerAsync("before-stop", MaxWait);
+            return (Ends(a, View("abc"), seconds: 8), Ends(b, View("abc", down: "c"), seconds: 120), Ends(b, View("abc"), seconds: 25));
+        });
+
+        Assert.Equal((true, false, true), (first, secondTooEarly, second));
+
+        bool Ends(Task hook, ClusterView view, int seconds)
+        {
+            _view = view;
+            for (int passed = 0; passed < seconds; passed++)
+            {
+                _time.Advance(TimeSpan.FromSeconds(1));
+            }
+
+            return hook.IsCompleted;
+        }
+    }
+
     private static ClusterView View(string silos, string down = "")
     {
         NodeId[] nodes = [NodeId.Of(1), NodeId.Of(2), NodeId.Of(3)];
@@ -88,6 +124,9 @@ public sealed class RaftProbesTests : IDisposable
             Followers = place > 0 ? null : [new(nodes[1], "b", false, false), new(nodes[2], "c", false, false)],
         };
     }
+
+    private RaftProbes ProbesOf(string silo) =>
+        new(() => Task.FromResult(_view), _services.GetRequiredService<HealthCheckService>(), silo, _time);
 
     private async Task<int> StatusAsync(string probe) => (await _probes.AnswerAsync(probe, MaxWait)).StatusCode;
 }

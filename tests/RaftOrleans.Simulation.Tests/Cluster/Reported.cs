@@ -23,6 +23,9 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>The silos whose nodes do not vote yet.</summary>
     public string Joining { get; init; } = "";
 
+    /// <summary>The silos whose nodes never vote.</summary>
+    public string Learners { get; init; } = "";
+
     /// <summary>The silos whose nodes know themselves that they are no current copies, while their leaders do not.</summary>
     public string Unmatched { get; init; } = "";
 
@@ -82,8 +85,8 @@ internal sealed class Reported(string silos, params string[] groups)
 
     private string NameOf(int place) => HasFounders && place == 0 ? ClusterView.Founders : $"group-{place}";
 
-    private IEnumerable<NodeId> NodesOf(string homes, bool areJoining) =>
-        homes.Index().Where(home => Joining.Contains(home.Item) == areJoining).Select(static home => NodeId.Of(home.Index + 1));
+    private static IEnumerable<NodeId> NodesOf(string homes, IEnumerable<char> some) =>
+        homes.Index().Where(home => some.Contains(home.Item)).Select(static home => NodeId.Of(home.Index + 1));
 
     private string[] MachinesOf(char silo) => Lacking.Contains(silo) ? [] : [Machine];
 
@@ -104,7 +107,8 @@ internal sealed class Reported(string silos, params string[] groups)
     private NodeReport ReportOf(string group, string homes, int place) => new(group, NodeId.Of(place + 1), IsRunning: !Wiped.Contains(homes[place]), Term: 1)
     {
         Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
-        Membership = Membership.Of(NodesOf(homes, areJoining: false)) with { Joining = [.. NodesOf(homes, areJoining: true)] },
+        Membership = Membership.Of(NodesOf(homes, homes.Except(Joining + Learners)))
+            with { Joining = [.. NodesOf(homes, Joining)], Learners = [.. NodesOf(homes, Learners)] },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
         Machine = group == ClusterView.Founders || Earlier.Contains(homes[place]) ? null : Machine,

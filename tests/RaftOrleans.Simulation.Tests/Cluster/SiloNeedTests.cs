@@ -36,6 +36,29 @@ public sealed class SiloNeedTests
         Assert.Equal(needed, Needed(new Reported("ABCDE", "ABCDE") { Away = away }.View));
 
     [Fact]
+    public void A_learner_cannot_lead_two_voters_that_are_cut_off_from_each_other() =>
+        Assert.Equal("A", Needed(new Reported("ABCD", "ABCD") { Learners = "D", Cut = "BC" }.View));
+
+    /// <summary>A silo gets no report across its cut link.</summary>
+    [Theory]
+    [InlineData("BC", "", "A")]
+    [InlineData("BC", "C", "AB")]
+    [InlineData("AB", "", "BC")] // B has no report of a leader.
+    public void One_end_of_a_cut_link_may_stop_if_the_leader_hears_the_other(string cut, string behind, string needed)
+    {
+        ClusterView whole = new Reported("ABC", "ABC") { Cut = cut, Behind = behind }.View;
+
+        Assert.Equal(needed, string.Concat(whole.Silos.Where(silo =>
+            new SiloNeed(Without(whole, whole.ReportOf(silo)!.Unheard), silo).Reason is not null)));
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("B", "it has not reported its nodes in time")]
+    public void A_silo_that_hangs_may_stop_if_the_others_serve(string behind, string? reason) =>
+        Assert.Equal(reason, new SiloNeed(Without(new Reported("ABC", "ABC") { Behind = behind }.View, ["C"]), "C").Reason);
+
+    [Fact]
     public void A_group_without_a_majority_does_not_free_a_silo_that_another_group_needs()
     {
         ClusterView view = new Reported("ABCD", "ACD", "ABC") { Away = "CD" }.View;
@@ -66,6 +89,9 @@ public sealed class SiloNeedTests
 
         Assert.Equal(needed, Needed(new ClusterView(["group-0"], ["A", "B", "C", "D", "F"], before.Reports, keeper)));
     }
+
+    private static ClusterView Without(ClusterView view, IEnumerable<string> silent) =>
+        new(["group-0"], [.. view.Silos], view.Reports.ExceptBy(silent, static report => report.Silo.Name), KeeperReport.None);
 
     private static string Needed(ClusterView view) => string.Concat(view.Silos.Where(silo => new SiloNeed(view, silo).Reason is not null));
 }

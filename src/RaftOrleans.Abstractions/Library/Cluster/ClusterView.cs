@@ -77,6 +77,10 @@ internal sealed class ClusterView
 
     public bool CannotReach(string silo, string other) => _reports[silo].Unheard.Contains(other, StringComparer.Ordinal);
 
+    /// <summary>Whether a silo does not run, as another one sees it. One that is connected and only answers late is not gone.</summary>
+    public bool IsGone(string silo, string seenFrom) =>
+        silo != seenFrom && !HasAnswered(silo) && (!IsActive(silo) || (HasAnswered(seenFrom) && CannotReach(seenFrom, silo)));
+
     public SiloMark MarkOf(string silo) => Keeper.Roster.Marks.TryGetValue(silo, out SiloMark mark) ? mark
         : _reports.GetValueOrDefault(silo) is { Silo.HoldsNodes: false } ? SiloMark.HoldsNone
         : SiloMark.None;

@@ -9,9 +9,16 @@ internal sealed class SiloNeed(ClusterView cluster, string silo)
     {
         get
         {
-            if (!cluster.HasAnswered(silo))
+            if (!cluster.IsActive(silo))
             {
-                return cluster.IsActive(silo) ? "it has not reported its nodes in time" : null;
+                return null;
+            }
+
+            // One node that hangs holds up the silo's whole report. The other silos can still show that they do without it.
+            if (!cluster.HasAnswered(silo)
+                && (cluster.Doubt is not null || !cluster.Groups.All(group => ServesWithout(group, isCurrent: true))))
+            {
+                return "it has not reported its nodes in time";
             }
 
             if (cluster.Groups.FirstOrDefault(LosesMajority) is { } needy)
@@ -33,28 +40,39 @@ internal sealed class SiloNeed(ClusterView cluster, string silo)
             return false;
         }
 
-        // Only a leader knows which of the others are behind.
-        if (group.Leader.IsNone)
-        {
-            return true;
-        }
-
-        // A node that lags replaces one that lags, but not a current one: commits would wait until it has caught up.
-        bool isCurrent = Array.Exists(own, static member => member.State == MemberState.Current);
-        MemberView[] others = [.. group.Members.Where(member => Stays(member) && (member.State == MemberState.Current || !isCurrent))];
-        return !Array.Exists(others, next => group.IsMajority(others.Where(other => AreLinked(next.Silo!, other.Silo!))));
+        return !ServesWithout(group, isCurrent: Array.Exists(own, static member => member.State == MemberState.Current));
     }
 
-    /// <summary>A silo that is connected and only answers late may well run its nodes.</summary>
+    /// <summary>Whether a voter on another silo reaches a majority. Only a leader knows which of the members are behind.</summary>
+    /// <param name="isCurrent">Whether the silo's node is current. If so, commits would have to wait for one that lags.</param>
+    private bool ServesWithout(SurveyedGroup group, bool isCurrent)
+    {
+        if (group.Leader.IsNone)
+        {
+            return false;
+        }
+
+        MemberView[] others = [.. group.Members.Where(member => member.Silo != silo && (Stays(member, isCurrent) || IsBehindCut(member)))];
+        return others.Where(next => next.Runs && group.Membership.IsVoter(next.Id))
+            .Any(next => group.IsMajority(others.Where(other => AreLinked(next.Silo!, other.Silo!))));
+    }
+
     private bool MayHaveMajority(SurveyedGroup group) =>
         group.HasMajority || group.IsMajority(group.Members.Where(member => member.Runs || IsLate(member.ShownSilo)));
 
-    private bool IsLate(string? other) =>
-        other is not null && cluster.IsActive(other) && !cluster.HasAnswered(other) && !cluster.CannotReach(silo, other);
+    /// <summary>A silo that is connected and only answers late may well run its nodes.</summary>
+    private bool IsLate(string? other) => other is not null && !cluster.HasAnswered(other) && !cluster.IsGone(other, seenFrom: silo);
 
-    private bool Stays(MemberView member) => member.Runs && member.Silo != silo && !cluster.IsStopping(member.Silo!);
+    private bool Stays(MemberView member, bool mustBeCurrent) =>
+        member.Runs && (member.State == MemberState.Current || !mustBeCurrent) && !cluster.IsStopping(member.Silo!);
 
-    private bool AreLinked(string one, string other) => !cluster.CannotReach(one, other) && !cluster.CannotReach(other, one);
+    /// <summary>Whether only the link to this silo is cut, so that the member cannot report although its leader hears it.</summary>
+    private bool IsBehindCut(MemberView member) =>
+        member is { State: MemberState.Away, IsCurrentToLeader: true } && cluster.IsActive(member.Silo!) && Misses(silo, member.Silo!);
+
+    private bool AreLinked(string one, string other) => !Misses(one, other) && !Misses(other, one);
+
+    private bool Misses(string one, string other) => cluster.HasAnswered(one) && cluster.CannotReach(one, other);
 
     /// <summary>Whether the silo sends or receives the data of a new member. A repair that does not advance loses nothing.</summary>
     private bool Serves(NodeRepair repair) => repair.Reason != RepairReason.Balance

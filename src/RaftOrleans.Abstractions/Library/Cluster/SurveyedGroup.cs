@@ -169,6 +169,7 @@ internal sealed class SurveyedGroup
         {
             Problem = node?.Problem,
             Refill = node?.Refill,
+            IsCurrentToLeader = known is { IsBehind: false, HasForgotten: false },
             HasSuccessor = node is not null && node.Id != id,
             ShownSilo = silo ?? _nodes.SelectMany(static one => one.Node.Homes)
                 .FirstOrDefault(home => home.Id == id && home.Silo is not null && !cluster.HasAnswered(home.Silo))?.Silo,
@@ -229,6 +230,9 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
 
     /// <inheritdoc cref="NodeStatus.Refill"/>
     public Refill? Refill { get; init; }
+
+    /// <summary>Whether the leader hears it and knows that it has the recent entries.</summary>
+    public bool IsCurrentToLeader { get; init; }
 
     /// <summary>Whether only a later incarnation has reported. <see cref="Silo"/> is then that one's, and the member may be on any other.</summary>
     public bool HasSuccessor { get; init; }
