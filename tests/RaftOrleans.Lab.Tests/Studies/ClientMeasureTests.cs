@@ -142,6 +142,16 @@ public sealed class ClientMeasureTests
         Assert.InRange(mean.High - mean.Low, 0, 0.09);
     }
 
+    /// <summary>In some of these runs, both loops read that a node is running before either has crashed it.</summary>
+    [Fact]
+    public void Random_failures_leave_a_node_that_another_step_has_just_crashed()
+    {
+        Scenario file = ScenarioFile.Parse(
+            "{ exact: true, steps: [{ repeat: 2, failures: { mttf: 20ms, mttr: 1s } }, wait: 100ms] }", "test.yaml");
+
+        Assert.All(Enumerable.Range(1, 30), seed => Assert.True(ScenarioRunner.RunSimulated(file, new() { Seed = seed }).Held));
+    }
+
     [Fact]
     public void Random_failures_end_with_running_nodes_and_lose_no_write_beside_another_fault() => Assert.InRange(
         Once(

@@ -75,9 +75,7 @@ internal sealed class RandomFailures(ScenarioRun run, ScenarioAction.Failures fa
         NodeStatus node = (await run.Group.GetStatusAsync(run.Cancellation)).Node(server);
         if (action == ProcessAction.Crash && node.Health == NodeHealth.Running)
         {
-            _down.Add(server);
-            _crashes++;
-            await run.Group.CrashAsync(node.Id, run.Cancellation);
+            await CrashAsync(node);
         }
         else if (action == ProcessAction.Restart && _down.Remove(server) && node.Health == NodeHealth.Crashed)
         {
@@ -85,6 +83,20 @@ internal sealed class RandomFailures(ScenarioRun run, ScenarioAction.Failures fa
         }
 
         await changed();
+    }
+
+    private async Task CrashAsync(NodeStatus node)
+    {
+        try
+        {
+            await run.Group.CrashAsync(node.Id, run.Cancellation);
+            _down.Add(node.Id.WithoutIncarnation());
+            _crashes++;
+        }
+        catch (LabException refused) when (refused.Reason == LabFailure.Conflict)
+        {
+            // A step or its own disk has stopped it since the status was read, so it is not ours to restart.
+        }
     }
 
     private async Task RestartAsync(NodeStatus node)
@@ -98,6 +110,10 @@ internal sealed class RandomFailures(ScenarioRun run, ScenarioAction.Failures fa
             // Its disk may work again at its next repair.
             _down.Add(node.Id.WithoutIncarnation());
             _refusal = refused.Message;
+        }
+        catch (LabException refused) when (refused.Reason == LabFailure.Conflict)
+        {
+            // A step has restarted it since the status was read.
         }
     }
 }
