@@ -34,10 +34,10 @@ internal sealed class LeaderChecks
     /// <summary>The latest round that it has sent; -1 before its first message.</summary>
     public long Round => _rounds.Count == 0 ? -1 : _rounds[^1].Round;
 
-    private bool Leads => _node.After.Role == Role.Leader && _node.After.Term == Term;
-
     /// <summary>Whether it led at any moment of the latest input.</summary>
-    private bool HasLed => Leads || (_node.Before.Role == Role.Leader && _node.After.Term == Term);
+    public bool HasLed => Leads || (_node.Before.Role == Role.Leader && _node.After.Term == Term);
+
+    private bool Leads => _node.After.Role == Role.Leader && _node.After.Term == Term;
 
     private RaftOptions Options => _node.Options;
 

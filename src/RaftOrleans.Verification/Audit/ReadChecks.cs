@@ -18,7 +18,7 @@ internal sealed class ReadChecks(AuditedNode node)
         {
             _answered = Math.Max(_answered, _requests.GetValueOrDefault(reply.Request));
         }
-        else if (node.Taken is ReadIndexRequest request && node.After.Role == Role.Leader)
+        else if (node.Taken is ReadIndexRequest request && node.Leadership is { HasLed: true })
         {
             // A reply may be to any copy of the request, so the first one counts.
             _asked.TryAdd((request.From, request.Request), Arrive(request.MayUseLease));

@@ -46,22 +46,43 @@ public sealed class AuditedStepTests
         (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
         node.ChangeMembership(1, new MembershipChange { Voters = [other], AtOnce = true }, default);
         Store(node, audit, Turn(node, audit));
-        Turn(node, audit, Acknowledge());
+        Turn(node, audit, Acknowledge(node, other));
         node.ChangeMembership(2, new MembershipChange { Removed = [Id] }, default);
         Store(node, audit, Turn(node, audit));
         Assert.Empty(_conflicts);
 
         // It would step down in the turn that the test leaves out.
-        audit.Took(node, InputSource.Message, Acknowledge(), new NodeOutput());
+        audit.Took(node, InputSource.Message, Acknowledge(node, other), new NodeOutput());
 
         Assert.Equal(["it still leads (rule 'removed leader')"], _conflicts);
+    }
 
-        Message Acknowledge()
-        {
-            AppendEntriesReply reply = new(other, Id, node.Term, true, node.Log.LastIndex, default, 0);
-            node.Receive(reply, default);
-            return reply;
-        }
+    [Fact]
+    public void A_leader_may_grant_a_read_index_in_the_turn_in_which_it_steps_down()
+    {
+        NodeId other = NodeId.Of(2);
+        (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
+        node.ChangeMembership(1, new MembershipChange { Voters = [other], AtOnce = true }, default);
+        Store(node, audit, Turn(node, audit));
+        Turn(node, audit, Acknowledge(node, other));
+        node.ChangeMembership(2, new MembershipChange { Removed = [Id] }, default);
+        Store(node, audit, Turn(node, audit));
+        audit.Took(node, InputSource.Message, Acknowledge(node, other), null);
+
+        NodeOutput output = Turn(node, audit, Receive(node, new ReadIndexRequest(other, Id, node.Term, 1)));
+
+        Assert.Equal(Role.Follower, node.Role);
+        Assert.Contains(output.Messages, static sent => sent is ReadIndexReply { IsGranted: true });
+        Assert.Empty(_conflicts);
+    }
+
+    private static Message Acknowledge(RaftNode node, NodeId from) =>
+        Receive(node, new AppendEntriesReply(from, Id, node.Term, true, node.Log.LastIndex, default, 0));
+
+    private static Message Receive(RaftNode node, Message message)
+    {
+        node.Receive(message, default);
+        return message;
     }
 
     private static NodeOutput Turn(RaftNode node, GroupAudit audit, Message? taken = null)
