@@ -86,6 +86,16 @@ public sealed class CalmTests
         Assert.Equal((SafetyProperty.Liveness, "a write is never applied"), (violation.Property, violation.Conflict));
     }
 
+    /// <summary>Its snapshot has 535 pieces, and a heartbeat comes before the answer to each.</summary>
+    [Fact]
+    public void Heartbeats_that_are_shorter_than_a_round_trip_may_repeat_a_piece_twice()
+    {
+        SearchPlan plan = new SwarmSearchOptions().PlanOf(163_428);
+
+        Assert.True(plan.Options.HeartbeatInterval < 2 * plan.World.LatencyMin && plan.Moves.HasFlag(SearchMoves.Calm));
+        Assert.Empty(SearchRun.Execute(plan).Violations);
+    }
+
     [Fact]
     public void A_node_of_the_user_may_cost_anything()
     {

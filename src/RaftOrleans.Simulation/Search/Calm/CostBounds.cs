@@ -55,9 +55,11 @@ internal sealed class CostBounds(RaftOptions options, TimeSpan latency, TimeSpan
         TimeSpan time = (2 * LongestBeat) + ((Probes + 1 + Ceiling(entries, Window(bytes, perMessage))) * Round)
             + (pieces * 2 * latency) + throttled;
 
-        // Each heartbeat repeats a probe or a piece that has had no answer yet.
+        // Each heartbeat repeats a probe or a piece that has had no answer yet. If it comes within a round trip, the answer to an earlier
+        // copy arrives next. That looks like a follower that has started again, so the piece is sent once more.
+        long copies = Beats(2 * latency) > 1 ? 2 : 1;
         long repeated = ((Probes + 1) * Beats(Round) * Math.Min(entries, options.MaxEntriesPerMessage) * bytes)
-            + (Beats(time) * Math.Min(snapshot, options.SnapshotChunkBytes));
+            + (copies * Beats(time) * Math.Min(snapshot, options.SnapshotChunkBytes));
         return Bound(time, terms: 0, Probes + pieces + Ceiling(entries, perMessage) + Beats(time), snapshot + (entries * bytes) + repeated);
     }
 
