@@ -17,7 +17,7 @@ public sealed class RaftProbes
 
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromSeconds(2);
 
-    /// <summary>Enough for another silo to end its wait, serve its last requests and begin its stop.</summary>
+    /// <summary>Enough for another silo to end its wait and begin its stop.</summary>
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(15);
 
     private readonly ClusterSurvey _survey;
@@ -33,7 +33,7 @@ public sealed class RaftProbes
     /// <param name="probe">
     /// <c>live</c>: the process answers. <c>ready</c>: the silo may get traffic. <c>cluster</c>: the cluster is healthy.
     /// <c>started</c>: a rollout may continue with the next silo. <c>may-stop</c>: no majority and no repair needs this silo.
-    /// <c>before-stop</c> waits until <c>may-stop</c> succeeds, and then 5 s for the last requests.
+    /// <c>before-stop</c> waits 5 s for the last requests. If <c>may-stop</c> failed at its start, it then waits until that succeeds.
     /// </param>
     /// <param name="maxWait">After this time <c>started</c> and <c>before-stop</c> give up, and succeed.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -87,6 +87,9 @@ public sealed class RaftProbes
     {
         long start = _time.GetTimestamp();
         string? need = await WhyNeededAsync(cancellation);
+
+        // After the check, so that silos that are all stopped together all pass it. A silo that has to wait checks last of all.
+        await Task.Delay(LastRequests, _time, cancellation);
         while (need is not null && _time.GetElapsedTime(start) < maxWait)
         {
             await Task.Delay(LookAgainAfter, _time, cancellation);
@@ -102,8 +105,6 @@ public sealed class RaftProbes
             }
         }
 
-        // After the check, so that silos that are all stopped together all pass it.
-        await Task.Delay(LastRequests, _time, cancellation);
         return need is null ? MayStop(need) : Answer(isYes: true, $"the wait has timed out, although {need}");
     }
 

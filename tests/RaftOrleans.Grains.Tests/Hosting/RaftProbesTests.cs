@@ -50,9 +50,9 @@ public sealed class RaftProbesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("abc", 0, 5, "this silo may stop")]
-    [InlineData("ab", 900, 905, "the wait has timed out, although group 'g' needs it for its majority")]
-    public async Task The_hook_waits_while_the_silo_is_needed_and_then_for_the_last_requests(string later, int least, int most, string text)
+    [InlineData("abc", 5, "this silo may stop")]
+    [InlineData("ab", 900, "the wait has timed out, although group 'g' needs it for its majority")]
+    public async Task The_hook_waits_for_the_last_requests_and_while_the_silo_is_needed(string later, int seconds, string text)
     {
         _view = View("ab");
         Assert.Equal((503, "this silo must wait: group 'g' needs it for its majority"), await _probes.AnswerAsync("may-stop", MaxWait));
@@ -71,7 +71,7 @@ public sealed class RaftProbesTests : IDisposable
             return Task.FromResult(waiting);
         });
 
-        Assert.InRange(_time.GetElapsedTime(start).TotalSeconds, least + 5, most + 2);
+        Assert.InRange(_time.GetElapsedTime(start).TotalSeconds, seconds, seconds + 2);
         Assert.Equal((200, text), await hook);
     }
 
@@ -98,17 +98,20 @@ public sealed class RaftProbesTests : IDisposable
         });
 
         Assert.Equal((true, false, true), (first, secondTooEarly, second));
+    }
 
-        bool Ends(Task hook, ClusterView view, int seconds)
+    [Fact]
+    public async Task A_silo_that_has_waited_does_not_stop_on_an_old_answer()
+    {
+        _view = View("ab");
+
+        (bool afterShortReturn, bool afterReturn) = await Task.Run(() =>
         {
-            _view = view;
-            for (int passed = 0; passed < seconds; passed++)
-            {
-                _time.Advance(TimeSpan.FromSeconds(1));
-            }
+            Task hook = _probes.AnswerAsync("before-stop", MaxWait);
+            return (Ends(hook, View("abc"), seconds: 3) || Ends(hook, View("ab"), seconds: 60), Ends(hook, View("abc"), seconds: 2));
+        });
 
-            return hook.IsCompleted;
-        }
+        Assert.Equal((false, true), (afterShortReturn, afterReturn));
     }
 
     private static ClusterView View(string silos, string down = "")
@@ -123,6 +126,17 @@ public sealed class RaftProbesTests : IDisposable
             IsSettled = true,
             Followers = place > 0 ? null : [new(nodes[1], "b", false, false), new(nodes[2], "c", false, false)],
         };
+    }
+
+    private bool Ends(Task hook, ClusterView view, int seconds)
+    {
+        _view = view;
+        for (int second = 0; second < seconds; second++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        return hook.IsCompleted;
     }
 
     private RaftProbes ProbesOf(string silo) =>
