@@ -85,6 +85,7 @@ internal static partial class ApiDescription
         if ($"/{path}" is ApiPaths.Live or ApiPaths.Ready)
         {
             operation.Security = [];
+            operation.Responses?.Remove("401");
         }
 
         operation.Parameters ??= [];

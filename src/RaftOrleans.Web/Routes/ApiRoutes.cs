@@ -35,7 +35,8 @@ internal sealed class ApiRoutes(IEndpointRouteBuilder routes, string tag, bool i
             endpoint.ExcludeFromDescription();
         }
 
-        return new ApiRoute(endpoint);
+        // A wrong timeout or token fails every route.
+        return new ApiRoute(endpoint).Fails(StatusCodes.Status400BadRequest, StatusCodes.Status401Unauthorized);
     }
 }
 

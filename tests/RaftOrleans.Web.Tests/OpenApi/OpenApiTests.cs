@@ -127,6 +127,12 @@ public sealed class OpenApiTests : ApiTest
     }
 
     [Fact]
+    public async Task All_routes_but_the_probes_declare_the_answer_to_a_wrong_token() => Assert.All(
+        (await ApiDocument.GetAsync()).GetProperty("paths").EnumerateObject().SelectMany(static path => path.Value.EnumerateObject()),
+        static route => Assert.NotEqual(
+            route.Value.TryGetProperty("security", out _), route.Value.GetProperty("responses").TryGetProperty("401", out _)));
+
+    [Fact]
     public async Task Every_route_that_takes_a_session_may_say_that_it_is_gone()
     {
         JsonElement document = await ApiDocument.GetAsync();
