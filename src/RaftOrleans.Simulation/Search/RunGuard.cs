@@ -68,6 +68,9 @@ internal sealed record RunLimits(long Burst, double PerSecond, long Waiting)
     /// <summary>A usual run has a few thousand events in all.</summary>
     private const int Room = 200_000;
 
+    /// <summary>The most that repeated windows explain, so that a true flood still ends its run within seconds.</summary>
+    private const int MostRepeated = 5_000_000;
+
     /// <summary>The events of one exchange between two nodes, with its writes, timers and duplicates, and much to spare.</summary>
     private const int PerExchange = 20;
 
@@ -81,7 +84,11 @@ internal sealed record RunLimits(long Burst, double PerSecond, long Waiting)
         double exchanges = (nodes * PerSecondOf(plan.Options.HeartbeatInterval)) + (plan.Clients * PerSecondOf(plan.ThinkTime))
             + PerSecondOf(plan.World.LatencyMin + plan.World.LatencyMax);
         long planned = plan.Schedule?.Count ?? (long)(plan.FaultTime / plan.FaultInterval * FaultCatalog.All.Count);
-        return new RunLimits(Room, PerExchange * nodes * exchanges, Room + planned);
+
+        // A message that overtakes another makes the leader send its window again, at worst once for each message of a long repair.
+        double appends = plan.Clients * PerSecondOf(plan.ThinkTime) * plan.FaultTime.TotalSeconds / plan.Options.MaxEntriesPerMessage;
+        double again = plan.Faults.HasFlag(FaultKinds.Reordering) ? 2 * appends * plan.Options.MaxInflightMessages : 0;
+        return new RunLimits(Room + (long)Math.Min(again, MostRepeated), PerExchange * nodes * exchanges, Room + planned);
 
         static double PerSecondOf(TimeSpan interval) => (double)TimeSpan.TicksPerSecond / Math.Max(1, interval.Ticks);
     }

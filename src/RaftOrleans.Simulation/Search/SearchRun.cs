@@ -151,7 +151,12 @@ public static class SearchRun
 
         if (dead is null && plan.Moves.HasFlag(SearchMoves.Calm) && group.Audit is not null && CalmCheck.Fits(group))
         {
-            new CalmCheck(group, patience).Run();
+            // A deposed leader may have vouched for the members before. A removed node would then still run, and never follow.
+            Require(faults.HasSettled, patience, "the membership is still under way");
+            if (dead is null)
+            {
+                new CalmCheck(group, patience).Run();
+            }
         }
 
         if (dead is not null && group.Violations.Count == 0)

@@ -96,6 +96,16 @@ public sealed class CalmTests
         Assert.Empty(SearchRun.Execute(plan).Violations);
     }
 
+    /// <summary>When its faults end, the removed n4 still leads an old term.</summary>
+    [Fact]
+    public void A_removed_node_need_not_follow_the_leader()
+    {
+        SearchPlan plan = new SwarmSearchOptions().PlanOf(1_049_787);
+
+        Assert.True(plan.Faults.HasFlag(FaultKinds.MembershipChanges) && plan.Moves.HasFlag(SearchMoves.Calm));
+        Assert.Empty(SearchRun.Execute(plan).Violations);
+    }
+
     [Fact]
     public void A_node_of_the_user_may_cost_anything()
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests;
@@ -48,6 +49,17 @@ public sealed class VerdictTests
 
         Assert.Equal(SafetyProperty.Liveness, violation.Property);
         Assert.EndsWith(conflict, violation.Conflict, StringComparison.Ordinal);
+    }
+
+    /// <summary>A wiped node gets 2,000 entries in pairs, and its leader sends the window again whenever a pair is overtaken.</summary>
+    [Fact]
+    [Tier(Tier.Gate)]
+    public void A_long_repair_over_a_link_that_reorders_is_no_flood()
+    {
+        SearchResult result = SearchRun.Execute(new SwarmSearchOptions().PlanOf(1_029_283));
+
+        Assert.Empty(result.Violations);
+        Assert.InRange(result.Events, 400_000, long.MaxValue);
     }
 
     [Fact]
