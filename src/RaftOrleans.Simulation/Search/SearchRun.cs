@@ -151,12 +151,7 @@ public static class SearchRun
 
         if (dead is null && plan.Moves.HasFlag(SearchMoves.Calm) && group.Audit is not null && CalmCheck.Fits(group))
         {
-            // A deposed leader may have vouched for the members before. A removed node would then still run, and never follow.
-            Require(faults.HasSettled, patience, "the membership is still under way");
-            if (dead is null)
-            {
-                new CalmCheck(group, patience).Run();
-            }
+            dead = RunCalmPhase(begun, patience);
         }
 
         if (dead is not null && group.Violations.Count == 0)
@@ -176,6 +171,19 @@ public static class SearchRun
                 dead = otherwise;
             }
         }
+    }
+
+    /// <returns>Why it cannot begin, or null.</returns>
+    private static string? RunCalmPhase(SearchWorld begun, TimeSpan patience)
+    {
+        // A deposed leader may have vouched for the members before. A removed node would then still run, and never follow.
+        if (!begun.World.RunUntil(() => begun.Group.Violations.Count > 0 || begun.Faults.HasSettled(), patience))
+        {
+            return "the membership is still under way";
+        }
+
+        new CalmCheck(begun.Group, patience).Run();
+        return null;
     }
 
     /// <summary>Whether a leader has committed an entry of its own term, without which it cannot do anything.</summary>

@@ -108,7 +108,8 @@ internal sealed class Reported(string silos, params string[] groups)
     {
         Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
         Membership = Membership.Of(NodesOf(homes, homes.Except(Joining + Learners)))
-            with { Joining = [.. NodesOf(homes, Joining)], Learners = [.. NodesOf(homes, Learners)] },
+            with
+        { Joining = [.. NodesOf(homes, Joining)], Learners = [.. NodesOf(homes, Learners)] },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
         Machine = group == ClusterView.Founders || Earlier.Contains(homes[place]) ? null : Machine,
