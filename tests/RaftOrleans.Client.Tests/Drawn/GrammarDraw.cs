@@ -1,5 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using Variants;
 
 namespace RaftOrleans.Client.Tests;
 
@@ -18,6 +19,9 @@ internal sealed class GrammarDraw(long seed)
 
     private static readonly YamlMapShape Step =
         (YamlMapShape)((YamlListShape)ScenarioGrammar.Root.Fields.Single(static field => field.Name == "steps").Shape).Item;
+
+    /// <summary>They keep Raft's quorums, because the checks of a drawn run count majorities.</summary>
+    private static readonly RaftVariant[] MajorityVariants = [new PriorityElections(), new BackoffTimeouts()];
 
     private readonly DeterministicRandom _random = new((ulong)seed);
 
@@ -86,6 +90,12 @@ internal sealed class GrammarDraw(long seed)
         }
     }
 
+    private static string Registered(RaftVariant variant)
+    {
+        variant.Register();
+        return variant.Name;
+    }
+
     private T Pick<T>(IReadOnlyList<T> choices) => choices[_random.NextInt32(choices.Count)];
 
     private string Several(Func<string> one) => string.Join(", ", Enumerable.Range(0, 1 + _random.NextInt32(3)).Select(_ => one()));
@@ -99,6 +109,7 @@ internal sealed class GrammarDraw(long seed)
         "region" => Pick(["a", "b", "b", "c", "[a, b]"]),
         "loss" or "delay" or "jitter" when depth == 1 => field.Name == "loss" ? Pick(["0", "5%"]) : Pick(["0", "2ms", "10ms"]),
         "maxCommandBytes" => "2000",
+        "variant" => Registered(Pick(MajorityVariants)),
         "rate" => Pick(["5", "40"]),
         "timeout" => Pick(["20ms", "150ms", "400ms"]),
         "think" => Pick(["5ms", "20ms", "150ms"]),

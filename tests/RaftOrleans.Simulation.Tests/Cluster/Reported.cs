@@ -107,9 +107,11 @@ internal sealed class Reported(string silos, params string[] groups)
     private NodeReport ReportOf(string group, string homes, int place) => new(group, NodeId.Of(place + 1), IsRunning: !Wiped.Contains(homes[place]), Term: 1)
     {
         Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
-        Membership = Membership.Of(NodesOf(homes, homes.Except(Joining + Learners)))
-            with
-        { Joining = [.. NodesOf(homes, Joining)], Learners = [.. NodesOf(homes, Learners)] },
+        Membership = Membership.Of(NodesOf(homes, homes.Except(Joining + Learners))) with
+        {
+            Joining = [.. NodesOf(homes, Joining)],
+            Learners = [.. NodesOf(homes, Learners)],
+        },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
         Machine = group == ClusterView.Founders || Earlier.Contains(homes[place]) ? null : Machine,
