@@ -32,8 +32,11 @@ public abstract partial class FaultContract
     [InlineData("cut")]
     [InlineData("clog")]
     [InlineData("link")]
-    public Task A_fault_for_heartbeats_lets_entries_pass(string kind) => WithSteadyGroupAsync(3, async group =>
+    public Task A_fault_for_heartbeats_lets_entries_pass(string kind) => WithGroupAsync(3, async group =>
     {
+        // Without heartbeats the timers run down, and an election adds an entry. So they must outlast the test, however long it takes.
+        await group.BePatientAsync(
+            Options with { ElectionTimeoutMin = TimeSpan.FromMinutes(1), ElectionTimeoutMax = TimeSpan.FromMinutes(2) });
         NodeId leader = (await group.ConvergedAsync()).Leader;
         NodeId[] others = await group.NodesAsync(leader);
         await group.Group.CrashAsync(others[1]);
