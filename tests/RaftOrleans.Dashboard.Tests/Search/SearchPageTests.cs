@@ -25,7 +25,8 @@ public sealed class SearchPageTests : DashboardTest
 
         await Assertions.Expect(Finding).ToContainTextAsync("LeaderCompleteness is violated");
         await Finding.GetByRole(AriaRole.Link, new() { Name = "See it on the ring" }).ClickAsync();
-        await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(4);
+        FailingRun known = KnownRuns.Find(BrokenRule.Find("up-to-date-by-index")!)!;
+        await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(known.Plan.Nodes);
         await Assertions.Expect(Page.Locator(".lights.alarm")).ToContainTextAsync("is violated");
         await Assertions.Expect(Page.Locator(".visit")).ToContainTextAsync("does not hold it");
 
