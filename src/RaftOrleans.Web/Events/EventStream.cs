@@ -119,7 +119,7 @@ internal static class EventRoutes
                     + "If the numbering has restarted below it, an event with the number 0 says so, and all that are kept follow.")
             .Query("follow", "false to stop after the existing events; default true.")
             .AnswersText("text/event-stream")
-            .Fails(400, 404, 503);
+            .Fails(404, 503);
 
     private static async Task<IResult> EventsAsync(ApiCall call)
     {

@@ -82,6 +82,7 @@ internal static partial class ApiDescription
         // The generator prefers the documentation of the method, which is one and the same for all routes.
         operation.Summary = metadata.OfType<IEndpointSummaryMetadata>().LastOrDefault()?.Summary;
         operation.OperationId = OperationId(context.Description.HttpMethod, path);
+        DescribeOtherFailures(operation.Responses!);
         if ($"/{path}" is ApiPaths.Live or ApiPaths.Ready)
         {
             operation.Security = [];
@@ -108,6 +109,10 @@ internal static partial class ApiDescription
 
         return Task.CompletedTask;
     }
+
+    /// <summary>The guards, the timeout and a missing group can fail any route. All answer as for a wrong request.</summary>
+    private static void DescribeOtherFailures(OpenApiResponses responses) =>
+        responses["default"] = new OpenApiResponse { Description = "Any other failure", Content = responses["400"].Content };
 
     private static void Describe(OpenApiOperation operation, ParameterLocation location, string name, string meaning)
     {

@@ -11,7 +11,7 @@ internal static class BenchRoutes
         routes.Post("bench", "Measures committed writes per second and their latency, from inside the host", BenchAsync)
             .Takes<BenchRequest>()
             .Answers<BenchAnswer>()
-            .Fails(400, 404, 409);
+            .Fails(404, 409);
 
     private static async Task<IResult> BenchAsync(ApiCall call)
     {

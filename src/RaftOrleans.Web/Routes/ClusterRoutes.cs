@@ -17,10 +17,10 @@ internal static class ClusterRoutes
         routes.Post("/api/cluster/maintenance", "Suspends automatic repairs and moves, or resumes them", MaintenanceAsync)
             .Takes<MaintenanceRequest>()
             .Answers<ControlAnswer>()
-            .Fails(400, 501, 503);
+            .Fails(501, 503);
         routes.Post("/api/cluster/upgrade/finish", "Raises the version of the cluster to the highest that all silos support", FinishUpgradeAsync)
             .Answers<ControlAnswer>()
-            .Fails(400, 409, 501, 503);
+            .Fails(409, 501, 503);
         Mark(routes, "drain", "Begins to move all nodes away from a silo", "is being drained", static cluster => cluster.DrainAsync);
         Mark(routes, "remove", "Drains a silo, and forgets it once it has stopped", "is being removed", static cluster => cluster.RemoveAsync);
         Mark(routes, "resume", "Lets a drained or removed silo take nodes again", "is neither drained nor removed now", static cluster => cluster.ResumeAsync);
@@ -40,7 +40,7 @@ internal static class ClusterRoutes
         })
             .Takes<SiloRequest>()
             .Answers<ControlAnswer>()
-            .Fails(400, 404, 501, 503);
+            .Fails(404, 501, 503);
 
     private static async Task<IResult> ReportAsync(ApiCall call) => Json(ClusterAnswer.From(await ClusterOf(call).GetReportAsync(call.Ended)));
 

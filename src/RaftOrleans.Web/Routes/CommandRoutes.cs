@@ -12,7 +12,7 @@ internal static class CommandRoutes
         routes.Post("command", $"Executes an operation: {Operations}", CommandAsync)
             .Takes<CommandRequest>()
             .Answers<CommandAnswer>()
-            .Fails(400, 404, 409, 410, 413, 503, 504);
+            .Fails(404, 409, 410, 413, 503, 504);
 
     private static async Task<IResult> CommandAsync(ApiCall call)
     {

@@ -42,7 +42,7 @@ internal static class ControlRoutes
     public static ApiRoute Add(ApiRoutes routes, string name, string summary, ApiHandler handler) =>
         routes.Post(Prefix + name, summary, handler)
             .Answers<ControlAnswer>()
-            .Fails(400, 404, 409, 503);
+            .Fails(404, 409, 503);
 
     private static void AddProcess(ApiRoutes routes, ProcessAction action, string summary, string done) => AddProcess(
         routes, Names.Of(action), summary, done, (group, node, _, ended) => group.ChangeProcessAsync(action, node, ended), node => action.AppliesTo(node));

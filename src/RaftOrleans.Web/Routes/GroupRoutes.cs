@@ -12,12 +12,11 @@ internal static class GroupRoutes
             .Query("search", "Only groups whose names contain this, ignoring case.")
             .Query("after", "Only groups after this name.")
             .Query("limit", "Maximum number of groups, 1 or more; default all.")
-            .Answers<GroupsAnswer>()
-            .Fails(400);
+            .Answers<GroupsAnswer>();
         routes.Post("/api/groups", "Creates a group and starts its nodes", CreateAsync)
             .Takes<GroupRequest>()
             .Answers<GroupStatusAnswer>(StatusCodes.Status201Created)
-            .Fails(400, 409);
+            .Fails(409);
         routes.Get(ApiPaths.Group, "The status of every node of a group", StatusRoutes.StatusAsync)
             .Answers<GroupStatusAnswer>()
             .Fails(404);

@@ -14,12 +14,9 @@ internal static class KeyValueRoutes
             MapWrite(routes, write, write.Summary);
         }
 
-        routes.Get("get/{**key}", "The value of a key", GetAsync)
+        MapGet(routes, "The value of a key", static route => route
             .Consistency("linearizable (default), lease, bounded, session, or stale: whatever the asked node has applied.")
-            .Query("node", "The node to ask: n1, n2, ..., leader, follower or random. The default is the leader.")
-            .Query("key", "The key, if it cannot be written in a path.")
-            .Answers<ValueAnswer>()
-            .Fails(400, 404, 503);
+            .Query("node", "The node to ask: n1, n2, ..., leader, follower or random. The default is the leader."));
         MapState(routes, "All keys and values, or all documents, a page at a time; or the whole state of another state machine")
             .Consistency("linearizable (default), lease, bounded, session or stale.")
             .Query("node", "The node to ask: n1, n2, ..., leader, follower or random.");
@@ -29,8 +26,21 @@ internal static class KeyValueRoutes
     public static void MapWrite(ApiRoutes routes, KeyValueWriteRoute write, string summary) =>
         routes.Post(write.Name, summary, call => WriteAsync(call, write))
             .Takes(write.Request)
-            .Fails(400, 404, 409, 410, 413, 503, 504)
+            .Fails(404, 409, 410, 413, 503, 504)
             .Answers<WriteAnswer>();
+
+    /// <summary>Adds the routes of a read, from a group or from one of its nodes.</summary>
+    /// <remarks>The first pattern would serve both, but a generated client cannot leave out a part of a path.</remarks>
+    public static void MapGet(ApiRoutes routes, string summary, Func<ApiRoute, ApiRoute> addQuery)
+    {
+        foreach (string pattern in (string[])["get/{**key}", "get"])
+        {
+            addQuery(routes.Get(pattern, summary, GetAsync))
+                .Query("key", "The key, if it cannot be written in a path.")
+                .Answers<ValueAnswer>()
+                .Fails(404, 503);
+        }
+    }
 
     /// <summary>Adds the route of the whole state, of a group or of one of its nodes.</summary>
     public static ApiRoute MapState(ApiRoutes routes, string summary) => routes.Get("state_machine", summary, ListAsync)
@@ -38,9 +48,9 @@ internal static class KeyValueRoutes
         .Query("after", "Only keys or documents after this one.")
         .Query("limit", $"Maximum number of keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
         .Answers<StateMachineAnswer>()
-        .Fails(400, 404, 503);
+        .Fails(404, 503);
 
-    public static async Task<IResult> GetAsync(ApiCall call)
+    private static async Task<IResult> GetAsync(ApiCall call)
     {
         string key = KeyOfPath(call);
         ReadRequest rests = KeyValueReadRoutes.Consistency(call);

@@ -17,11 +17,10 @@ internal static class NodeRoutes
             KeyValueRoutes.MapWrite(routes, write, $"{write.Summary}; only the leader accepts it");
         }
 
-        routes.Get("get/{**key}", "The value of a key, from the node's own state", KeyValueRoutes.GetAsync)
-            .Consistency("stale (default), session, bounded, lease or linearizable.")
-            .Query("key", "The key, if it cannot be written in a path.")
-            .Answers<ValueAnswer>()
-            .Fails(Failures);
+        KeyValueRoutes.MapGet(
+            routes,
+            "The value of a key, from the node's own state",
+            static route => route.Consistency("stale (default), session, bounded, lease or linearizable."));
         KeyValueRoutes.MapState(routes, "All keys and values of the node's own state, a page at a time")
             .Consistency("stale (default), session, bounded, lease or linearizable.");
         StateMachineRoutes.DescribeCall(
@@ -33,8 +32,7 @@ internal static class NodeRoutes
         RawMessageRoutes.Map(routes, aliases);
     }
 
-    private static readonly int[] Failures =
-        [StatusCodes.Status400BadRequest, StatusCodes.Status404NotFound, StatusCodes.Status503ServiceUnavailable];
+    private static readonly int[] Failures = [StatusCodes.Status404NotFound, StatusCodes.Status503ServiceUnavailable];
 
     private static async Task<IResult> HealthAsync(ApiCall call)
     {

@@ -14,11 +14,11 @@ internal static class RawMessageRoutes
     /// <param name="aliases">Where second spellings go.</param>
     public static void Map(ApiRoutes routes, ApiRoutes aliases)
     {
-        routes.Post("vote", VoteSummary, VoteAsync).Takes<VoteRequest>().Answers<VoteAnswer>().Fails(400, 404, 503, 504);
+        routes.Post("vote", VoteSummary, VoteAsync).Takes<VoteRequest>().Answers<VoteAnswer>().Fails(404, 503, 504);
         routes.Post("append_entries", AppendSummary, AppendAsync)
             .Takes<AppendEntriesRequest>()
             .Answers<AppendEntriesAnswer>()
-            .Fails(400, 404, 503, 504);
+            .Fails(404, 503, 504);
         aliases.Post("raft/request_vote", VoteSummary, VoteAsync).Takes<VoteRequest>();
         aliases.Post("raft/append_entries", AppendSummary, AppendAsync).Takes<AppendEntriesRequest>();
     }

@@ -15,14 +15,14 @@ internal static class SessionRoutes
         routes.Post("sessions", "Opens a client session, in which a write that is sent again is applied once", OpenAsync)
             .Takes<SessionRequest>(isOptional: true)
             .Answers<SessionAnswer>(StatusCodes.Status201Created)
-            .Fails(400, 404, 503, 504);
+            .Fails(404, 503, 504);
         routes.Post("sessions/{session}/keep-alive", "Keeps a session alive", KeepAliveAsync)
             .Takes<PatienceRequest>(isOptional: true)
             .Answers<SessionAnswer>()
-            .Fails(400, 404, 410, 503, 504);
+            .Fails(404, 410, 503, 504);
         routes.Delete("sessions/{session}", "Closes a session", CloseAsync)
             .Answers<ControlAnswer>()
-            .Fails(400, 404, 410, 503, 504);
+            .Fails(404, 410, 503, 504);
     }
 
     private static async Task<IResult> OpenAsync(ApiCall call)

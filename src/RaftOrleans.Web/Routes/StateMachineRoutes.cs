@@ -25,14 +25,14 @@ internal static class StateMachineRoutes
     public static void DescribeCall(ApiRoute route) => route
         .Takes<CallRequest>()
         .Answers<CallAnswer>()
-        .Fails(400, 404, 409, 410, 413, 503, 504);
+        .Fails(404, 409, 410, 413, 503, 504);
 
     /// <summary>Describes the body and the failures of a route.</summary>
     public static void DescribeAsk(ApiRoute route, string consistencies) => route
         .Query("word", "A word of the query; given once for each, in order.")
         .Consistency(consistencies)
         .Answers<AskAnswer>()
-        .Fails(400, 404, 503);
+        .Fails(404, 503);
 
     /// <summary>Carries out a command.</summary>
     public static async Task<IResult> CallAsync(ApiCall call)

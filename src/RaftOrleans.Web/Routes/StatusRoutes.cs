@@ -19,7 +19,7 @@ internal static class StatusRoutes
             .Query("count", $"Maximum number of entries of each log, 1 to {MaxLogCount}; default {DefaultLogCount}.")
             .Query("node", "Only this node's log: n1, n2, ..., leader, follower or random.")
             .Answers<LogsAnswer>()
-            .Fails(400, 404);
+            .Fails(404);
         routes.Get("network", "Links that are cut or have faults", NetworkAsync)
             .Answers<NetworkAnswer>()
             .Fails(404);
@@ -79,7 +79,7 @@ internal static class OptionRoutes
         routes.Patch("options", "Changes options of all nodes while they run; either all changes apply or none", ChangeAsync)
             .Takes<IReadOnlyDictionary<string, JsonElement>>()
             .Answers<OptionsAnswer>()
-            .Fails(400, 404, 503);
+            .Fails(404, 503);
     }
 
     private static async Task<IResult> GetAsync(ApiCall call) => Answer(await call.Group.GetOptionsAsync(call.Ended));

@@ -69,7 +69,7 @@ internal static class SteppingRoutes
         })
             .Query(SteppedWorld.GroupName, SteppedWorld.GroupMeaning)
             .Answers<StepAnswer>()
-            .Fails(400, 404, 409, 501);
+            .Fails(404, 409, 501);
 
     private static async Task<IResult> PendingAsync(ApiCall call)
     {

@@ -42,7 +42,7 @@ internal static class WorldRoutes
         })
             .Query(SteppedWorld.GroupName, SteppedWorld.GroupMeaning)
             .Answers<WorldAnswer>()
-            .Fails(400, 404, 409, 501);
+            .Fails(404, 409, 501);
 
     private static async Task<IResult> LookAsync(ApiCall call, StepReportAnswer? report = null)
     {

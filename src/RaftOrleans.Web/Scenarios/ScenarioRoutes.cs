@@ -18,8 +18,8 @@ internal sealed class ScenarioRoutes
         routes.Post(Path, "Runs a scenario in a group of its own, and streams a line for each step and for the result", StartAsync)
             .Takes<ScenarioRequest>()
             .AnswersText(ScenarioUpdate.ContentType)
-            .Fails(400, 409, 501);
-        routes.Post(Path + "/{run}/continue", "Continues a run that waits at a stop", ContinueAsync).Takes<NoRequest>(isOptional: true).Answers<ControlAnswer>().Fails(400, 404, 409);
+            .Fails(409, 501);
+        routes.Post(Path + "/{run}/continue", "Continues a run that waits at a stop", ContinueAsync).Takes<NoRequest>(isOptional: true).Answers<ControlAnswer>().Fails(404, 409);
         routes.Delete(Path + "/{run}", "Cancels a run, and answers when its group is deleted", CancelAsync).Answers<ControlAnswer>().Fails(404);
     }
 

@@ -30,6 +30,17 @@ public sealed class GeneratedClientTests
             Print((await client.Get_api_get_keyAsync("a key", null, null, null, null, null, null)).Value);
         }
 
+        await client.Post_api_setAsync(null, new() { Key = "..", Value = "in no path" });
+        Print((await client.Get_api_getAsync(null, null, null, null, null, key: "..")).Value);
+        try
+        {
+            await client.Get_api_groups_group_healthAsync("missing", null);
+        }
+        catch (Api.ApiException<Api.ProblemDetails> failure)
+        {
+            Print(failure.Result.Status);
+        }
+
         static void Print(object value) => Console.WriteLine(JsonConvert.SerializeObject(value));
         """);
 
@@ -54,6 +65,17 @@ public sealed class GeneratedClientTests
             UntypedNode node = new JsonParseNode(JsonElement.Parse(value)).GetObjectValue(UntypedNode.CreateFromDiscriminatorValue);
             await client.Api.Set.PostAsync(new() { Key = "a key", Value = node ?? new UntypedNull() });
             await PrintAsync((await client.Api.GetPath["a key"].GetAsync()).Value);
+        }
+
+        await client.Api.Set.PostAsync(new() { Key = "..", Value = new UntypedString("in no path") });
+        await PrintAsync((await client.Api.GetPath.GetAsync(request => request.QueryParameters.Key = "..")).Value);
+        try
+        {
+            await client.Api.Groups["missing"].Health.GetAsync();
+        }
+        catch (ApiSdk.Models.ProblemDetails failure)
+        {
+            Console.WriteLine(failure.ResponseStatusCode);
         }
 
         static async Task PrintAsync(UntypedNode value) =>
@@ -99,7 +121,7 @@ public sealed class GeneratedClientTests
             string printed =
                 await TestProcess.SucceedAsync(["dotnet", "out/App.dll", address.TrimEnd('/'), Token, .. Values], folder.FullName);
 
-            Assert.Equal(["\"n1\"", "1", .. Values], printed.Split('\n'));
+            Assert.Equal(["\"n1\"", "1", .. Values, "\"in no path\"", "404"], printed.Split('\n'));
         }
         finally
         {

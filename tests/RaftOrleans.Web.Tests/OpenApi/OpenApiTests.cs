@@ -9,7 +9,7 @@ public sealed class OpenApiTests : ApiTest
     private static readonly string[] GroupRoutes =
     [
         "get status", "get logs", "get network", "post command", "post set", "post delete", "post cas", "post append", "get get/{key}",
-        "post call", "get ask", "post nodes/{node}/call", "get nodes/{node}/ask",
+        "get get", "get nodes/{node}/get", "post call", "get ask", "post nodes/{node}/call", "get nodes/{node}/ask",
         "get state_machine", "get events", "post bench",
         "post sessions", "post sessions/{session}/keep-alive", "delete sessions/{session}", "get options", "patch options",
         "post control/crash", "post control/restart", "post control/pause", "post control/resume", "post control/partition",
@@ -131,6 +131,14 @@ public sealed class OpenApiTests : ApiTest
         (await ApiDocument.GetAsync()).GetProperty("paths").EnumerateObject().SelectMany(static path => path.Value.EnumerateObject()),
         static route => Assert.NotEqual(
             route.Value.TryGetProperty("security", out _), route.Value.GetProperty("responses").TryGetProperty("401", out _)));
+
+    [Fact]
+    public async Task Every_route_describes_the_failures_that_it_does_not_list_as_problem_details() => Assert.All(
+        (await ApiDocument.GetAsync()).GetProperty("paths").EnumerateObject().SelectMany(static path => path.Value.EnumerateObject()),
+        static route => Assert.Equal(
+            "#/components/schemas/ProblemDetails",
+            route.Value.GetProperty("responses").GetProperty("default").GetProperty("content").GetProperty("application/problem+json")
+                .GetProperty("schema").GetProperty("$ref").GetString()));
 
     [Fact]
     public async Task Every_route_that_takes_a_session_may_say_that_it_is_gone()
