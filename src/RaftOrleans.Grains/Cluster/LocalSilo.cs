@@ -25,6 +25,7 @@ internal sealed class LocalSilo(
     public SiloTraits CurrentTraits => Traits with
     {
         Stop = services.GetRequiredService<StopStages>().Current,
+        Intent = services.GetRequiredService<StopHook>().Intent,
         HasSeat = Founders?.Node is not null,
         Machines = [.. machines.Names.Where(static name => !StateMachineRegistry.IsBuiltIn(name))],
     };

@@ -12,28 +12,21 @@ public sealed class RaftProbes
     /// <summary>How long a new silo waits for another one that does not run.</summary>
     private static readonly TimeSpan MaxWaitForAbsent = TimeSpan.FromSeconds(30);
 
-    /// <summary>The time that proxies need to stop sending requests to a silo.</summary>
-    private static readonly TimeSpan LastRequests = TimeSpan.FromSeconds(5);
-
-    private static readonly TimeSpan LookAgainAfter = TimeSpan.FromSeconds(2);
-
-    /// <summary>Enough for another silo to end its wait and begin its stop.</summary>
-    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(15);
-
     private readonly ClusterSurvey _survey;
     private readonly HealthCheckService _checks;
+    private readonly StopHook _hook;
     private readonly string _silo;
     private readonly TimeProvider _time;
     private readonly Lazy<long> _firstAsked;
 
-    internal RaftProbes(ClusterSurvey survey, HealthCheckService checks, string silo, TimeProvider time) =>
-        (_survey, _checks, _silo, _time, _firstAsked) = (survey, checks, silo, time, new Lazy<long>(time.GetTimestamp));
+    internal RaftProbes(ClusterSurvey survey, HealthCheckService checks, StopHook hook, string silo, TimeProvider time) =>
+        (_survey, _checks, _hook, _silo, _time, _firstAsked) = (survey, checks, hook, silo, time, new Lazy<long>(time.GetTimestamp));
 
     /// <summary>Returns the status and text of an HTTP response: 200 for yes, 503 for no, and 404 for an unknown probe.</summary>
     /// <param name="probe">
     /// <c>live</c>: the process answers. <c>ready</c>: the silo may get traffic. <c>cluster</c>: the cluster is healthy.
     /// <c>started</c>: a rollout may continue with the next silo. <c>may-stop</c>: no majority and no repair needs this silo.
-    /// <c>before-stop</c> waits 5 s for the last requests. If <c>may-stop</c> failed at its start, it then waits until that succeeds.
+    /// <c>before-stop</c> waits 5 s for the last requests. If the silo was needed at its start, it waits until <c>may-stop</c> succeeds.
     /// </param>
     /// <param name="maxWait">After this time <c>started</c> and <c>before-stop</c> give up, and succeed.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -50,17 +43,21 @@ public sealed class RaftProbes
             "ready" => await CheckAsync(RaftHealthChecks.Ready, cancellationToken),
             "cluster" => await CheckAsync(RaftHealthChecks.Cluster, cancellationToken),
             "started" => await HasStartedAsync(maxWait, cancellationToken),
-            "may-stop" => MayStop(await WhyNeededAsync(cancellationToken)),
+            "may-stop" => MayStop(new SiloNeed(await _survey().WaitAsync(cancellationToken), _silo).Reason),
             "before-stop" => await WaitBeforeStopAsync(maxWait, cancellationToken),
             _ => ((int)HttpStatusCode.NotFound, "there is no such probe; use live, ready, cluster, started, may-stop or before-stop"),
         };
     }
 
-    internal static void AddTo(IServiceCollection services) => services.AddSingleton(static provider => new RaftProbes(
-        provider.GetRequiredService<ClusterSurvey>(),
-        provider.GetRequiredService<HealthCheckService>(),
-        provider.GetRequiredService<ILocalSiloDetails>().Name,
-        provider.GetClock()));
+    internal static void AddTo(IServiceCollection services) => services
+        .AddSingleton(static provider => new StopHook(
+            provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()))
+        .AddSingleton(static provider => new RaftProbes(
+            provider.GetRequiredService<ClusterSurvey>(),
+            provider.GetRequiredService<HealthCheckService>(),
+            provider.GetRequiredService<StopHook>(),
+            provider.GetRequiredService<ILocalSiloDetails>().Name,
+            provider.GetClock()));
 
     private static (int, string) Answer(bool isYes, string text) =>
         ((int)(isYes ? HttpStatusCode.OK : HttpStatusCode.ServiceUnavailable), text);
@@ -83,31 +80,8 @@ public sealed class RaftProbes
         return Answer(report.MayStopSilo || waitsInVain || waited >= maxWait, report.Summary);
     }
 
-    private async Task<(int, string)> WaitBeforeStopAsync(TimeSpan maxWait, CancellationToken cancellation)
-    {
-        long start = _time.GetTimestamp();
-        string? need = await WhyNeededAsync(cancellation);
-
-        // After the check, so that silos that are all stopped together all pass it. A silo that has to wait checks last of all.
-        await Task.Delay(LastRequests, _time, cancellation);
-        while (need is not null && _time.GetElapsedTime(start) < maxWait)
-        {
-            await Task.Delay(LookAgainAfter, _time, cancellation);
-            ClusterView cluster = await _survey().WaitAsync(cancellation);
-            need = new SiloNeed(cluster, _silo).Reason;
-            if (need is null)
-            {
-                // The return of one silo frees all that have waited for it. They take turns, so that each sees the stop of the one before.
-                TimeSpan turn = Turn * cluster.Report.Silos.Count(other => other.Nodes > 0 && string.CompareOrdinal(other.Name, _silo) < 0);
-                long left = Math.Max(0, (maxWait - _time.GetElapsedTime(start)).Ticks);
-                await Task.Delay(TimeSpan.FromTicks(Math.Min(turn.Ticks, left)), _time, cancellation);
-                need = await WhyNeededAsync(cancellation);
-            }
-        }
-
-        return need is null ? MayStop(need) : Answer(isYes: true, $"the wait has timed out, although {need}");
-    }
-
-    private async Task<string?> WhyNeededAsync(CancellationToken cancellation) =>
-        new SiloNeed(await _survey().WaitAsync(cancellation), _silo).Reason;
+    private async Task<(int, string)> WaitBeforeStopAsync(TimeSpan maxWait, CancellationToken cancellation) =>
+        await _hook.WaitAsync(maxWait, cancellation) is { } need
+            ? Answer(isYes: true, $"the wait has timed out, although {need}")
+            : MayStop(need: null);
 }

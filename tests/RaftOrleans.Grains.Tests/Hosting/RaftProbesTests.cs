@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
@@ -21,7 +22,8 @@ public sealed class RaftProbesTests : IDisposable
             .AddCheck(RaftHealthChecks.Ready, static () => HealthCheckResult.Healthy("it serves"))
             .AddCheck(RaftHealthChecks.Cluster, static () => HealthCheckResult.Degraded("no reserve"))
             .Services.BuildServiceProvider();
-        _probes = ProbesOf("a");
+        ClusterSurvey survey = () => Task.FromResult(_view);
+        _probes = new(survey, _services.GetRequiredService<HealthCheckService>(), new StopHook(survey, "a", _time), "a", _time);
     }
 
     public void Dispose() => _services.Dispose();
@@ -86,18 +88,19 @@ public sealed class RaftProbesTests : IDisposable
     }
 
     [Fact]
-    public async Task Two_silos_that_have_waited_for_a_third_stop_one_after_the_other()
+    [Tier(Tier.Gate)]
+    public async Task The_other_silos_see_a_hook_that_has_let_its_silo_go()
     {
-        _view = View("ab");
+        await using FoundedCluster cluster = new(founders: 3, TestPorts.Take);
+        await cluster.StartAsync(0, 1, 2);
+        await cluster.UntilAsync(static report => report.MayStopSilo, "the cluster has a reserve");
+        await cluster.UntilAsync(async () => await MayStopAsync(1) == 200, "the second silo may stop");
 
-        // Without a context, the clock runs the continuations itself.
-        (bool first, bool secondTooEarly, bool second) = await Task.Run(() =>
-        {
-            Task a = _probes.AnswerAsync("before-stop", MaxWait), b = ProbesOf("b").AnswerAsync("before-stop", MaxWait);
-            return (Ends(a, View("abc"), seconds: 8), Ends(b, View("abc", down: "c"), seconds: 120), Ends(b, View("abc"), seconds: 25));
-        });
+        await cluster[0].Get<RaftProbes>().AnswerAsync("before-stop", MaxWait);
 
-        Assert.Equal((true, false, true), (first, secondTooEarly, second));
+        Assert.Equal(503, await MayStopAsync(1));
+
+        async Task<int> MayStopAsync(int silo) => (await cluster[silo].Get<RaftProbes>().AnswerAsync("may-stop", MaxWait)).StatusCode;
     }
 
     [Fact]
@@ -108,7 +111,7 @@ public sealed class RaftProbesTests : IDisposable
         (bool afterShortReturn, bool afterReturn) = await Task.Run(() =>
         {
             Task hook = _probes.AnswerAsync("before-stop", MaxWait);
-            return (Ends(hook, View("abc"), seconds: 3) || Ends(hook, View("ab"), seconds: 60), Ends(hook, View("abc"), seconds: 2));
+            return (Ends(hook, View("abc"), seconds: 3) || Ends(hook, View("ab"), seconds: 60), Ends(hook, View("abc"), seconds: 4));
         });
 
         Assert.Equal((false, true), (afterShortReturn, afterReturn));
@@ -138,9 +141,6 @@ public sealed class RaftProbesTests : IDisposable
 
         return hook.IsCompleted;
     }
-
-    private RaftProbes ProbesOf(string silo) =>
-        new(() => Task.FromResult(_view), _services.GetRequiredService<HealthCheckService>(), silo, _time);
 
     private async Task<int> StatusAsync(string probe) => (await _probes.AnswerAsync(probe, MaxWait)).StatusCode;
 }

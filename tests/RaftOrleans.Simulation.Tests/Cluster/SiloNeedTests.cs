@@ -43,7 +43,7 @@ public sealed class SiloNeedTests
     [Theory]
     [InlineData("BC", "", "A")]
     [InlineData("BC", "C", "AB")]
-    [InlineData("AB", "", "BC")] // B has no report of a leader.
+    [InlineData("AB", "B", "ABC")] // B has no report of a leader.
     public void One_end_of_a_cut_link_may_stop_if_the_leader_hears_the_other(string cut, string behind, string needed)
     {
         ClusterView whole = new Reported("ABC", "ABC") { Cut = cut, Behind = behind }.View;
@@ -57,6 +57,21 @@ public sealed class SiloNeedTests
     [InlineData("B", "it has not reported its nodes in time")]
     public void A_silo_that_hangs_may_stop_if_the_others_serve(string behind, string? reason) =>
         Assert.Equal(reason, new SiloNeed(Without(new Reported("ABC", "ABC") { Behind = behind }.View, ["C"]), "C").Reason);
+
+    [Theory]
+    [InlineData(null, null)]
+    [InlineData("the list of groups cannot be read", "it has not reported its nodes in time")]
+    public void A_silo_that_hangs_does_not_wait_for_a_group_that_is_known_to_be_elsewhere(string? doubt, string? reason)
+    {
+        ClusterView others = new Reported("ABCDE", "ABC", "ADE") { Away = "CDE" }.View;
+        ClusterView view = new(["group-0", "group-1"], ["A", "B", "C"], others.Reports, KeeperReport.None) { Doubt = doubt };
+
+        Assert.Equal(reason, new SiloNeed(view, "C").Reason);
+    }
+
+    [Fact]
+    public void A_silo_that_hangs_waits_if_it_may_lead_a_group() =>
+        Assert.NotNull(new SiloNeed(Without(new Reported("ABC", "CAB").View, ["C"]), "C").Reason);
 
     [Fact]
     public void A_group_without_a_majority_does_not_free_a_silo_that_another_group_needs()
@@ -88,6 +103,18 @@ public sealed class SiloNeedTests
         KeeperReport keeper = KeeperReport.None with { Repairs = [new NodeRepair("group-0", NodeId.Of(5), "E", "F", reason)] };
 
         Assert.Equal(needed, Needed(new ClusterView(["group-0"], ["A", "B", "C", "D", "F"], before.Reports, keeper)));
+    }
+
+    [Theory]
+    [InlineData("ABCDF", "AF")]
+    [InlineData("ABCD", "")]
+    public void A_repair_counts_while_the_new_member_only_answers_late(string active, string needed)
+    {
+        ClusterView others = new Reported("ABCDEF", "ABCDEF") { Away = "EF", Joining = "F" }.View;
+        NodeRepair repair = new("group-0", NodeId.Of(5), "E", "F", RepairReason.SiloAway);
+        KeeperReport keeper = KeeperReport.None with { Repairs = [repair] };
+
+        Assert.Equal(needed, Needed(new ClusterView(["group-0"], [.. active.Select(static silo => $"{silo}")], others.Reports, keeper)));
     }
 
     private static ClusterView Without(ClusterView view, IEnumerable<string> silent) =>

@@ -75,11 +75,13 @@ internal sealed class ClusterView
 
     public bool IsActive(string silo) => HasAnswered(silo) || _active.Contains(silo, StringComparer.Ordinal);
 
-    public bool CannotReach(string silo, string other) => _reports[silo].Unheard.Contains(other, StringComparer.Ordinal);
+    /// <summary>Whether a silo has reported that it does not hear another one. False for a silo without a report.</summary>
+    public bool CannotReach(string silo, string other) =>
+        HasAnswered(silo) && _reports[silo].Unheard.Contains(other, StringComparer.Ordinal);
 
     /// <summary>Whether a silo does not run, as another one sees it. One that is connected and only answers late is not gone.</summary>
     public bool IsGone(string silo, string seenFrom) =>
-        silo != seenFrom && !HasAnswered(silo) && (!IsActive(silo) || (HasAnswered(seenFrom) && CannotReach(seenFrom, silo)));
+        silo != seenFrom && !HasAnswered(silo) && (!IsActive(silo) || CannotReach(seenFrom, silo));
 
     public SiloMark MarkOf(string silo) => Keeper.Roster.Marks.TryGetValue(silo, out SiloMark mark) ? mark
         : _reports.GetValueOrDefault(silo) is { Silo.HoldsNodes: false } ? SiloMark.HoldsNone

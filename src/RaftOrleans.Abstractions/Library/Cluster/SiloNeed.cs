@@ -2,7 +2,8 @@ namespace RaftOrleans.Lab;
 
 /// <summary>Decides whether one silo may stop now. <see cref="ClusterReport.MayStopSilo"/> decides that for any silo.</summary>
 /// <remarks>A silo that is itself the cluster's trouble must not wait for the end of that trouble.</remarks>
-internal sealed class SiloNeed(ClusterView cluster, string silo)
+/// <param name="ignores">Picks the silos that count as staying although they have announced a stop. By default there are none.</param>
+internal sealed class SiloNeed(ClusterView cluster, string silo, Func<SiloTraits, bool>? ignores = null)
 {
     /// <summary>Why the silo should wait with its stop; null if it may stop.</summary>
     public string? Reason
@@ -15,8 +16,7 @@ internal sealed class SiloNeed(ClusterView cluster, string silo)
             }
 
             // One node that hangs holds up the silo's whole report. The other silos can still show that they do without it.
-            if (!cluster.HasAnswered(silo)
-                && (cluster.Doubt is not null || !cluster.Groups.All(group => ServesWithout(group, isCurrent: true))))
+            if (!cluster.HasAnswered(silo) && (cluster.Doubt is not null || !cluster.Groups.All(DoesWithout)))
             {
                 return "it has not reported its nodes in time";
             }
@@ -31,6 +31,11 @@ internal sealed class SiloNeed(ClusterView cluster, string silo)
             return served is null ? null : $"the repair of group '{served.Group}' needs it";
         }
     }
+
+    /// <summary>Whether the other silos show that the group has no member here, or serves without it.</summary>
+    private bool DoesWithout(SurveyedGroup group) =>
+        (group.Members.Any() && group.Members.All(member => member is { HasSuccessor: false, Silo: not null } && member.Silo != silo))
+        || ServesWithout(group, isCurrent: true);
 
     private bool LosesMajority(SurveyedGroup group)
     {
@@ -64,19 +69,22 @@ internal sealed class SiloNeed(ClusterView cluster, string silo)
     private bool IsLate(string? other) => other is not null && !cluster.HasAnswered(other) && !cluster.IsGone(other, seenFrom: silo);
 
     private bool Stays(MemberView member, bool mustBeCurrent) =>
-        member.Runs && (member.State == MemberState.Current || !mustBeCurrent) && !cluster.IsStopping(member.Silo!);
+        member.Runs && (member.State == MemberState.Current || !mustBeCurrent) && !Leaves(member.Silo!);
+
+    private bool Leaves(string other) => cluster.IsStopping(other)
+        || (cluster.ReportOf(other) is { Silo.Intent: not StopIntent.None } report && ignores?.Invoke(report.Silo) != true);
 
     /// <summary>Whether only the link to this silo is cut, so that the member cannot report although its leader hears it.</summary>
     private bool IsBehindCut(MemberView member) =>
-        member is { State: MemberState.Away, IsCurrentToLeader: true } && cluster.IsActive(member.Silo!) && Misses(silo, member.Silo!);
+        member is { State: MemberState.Away, IsCurrentToLeader: true }
+        && cluster.IsActive(member.Silo!) && cluster.CannotReach(silo, member.Silo!);
 
-    private bool AreLinked(string one, string other) => !Misses(one, other) && !Misses(other, one);
-
-    private bool Misses(string one, string other) => cluster.HasAnswered(one) && cluster.CannotReach(one, other);
+    private bool AreLinked(string one, string other) => !cluster.CannotReach(one, other) && !cluster.CannotReach(other, one);
 
     /// <summary>Whether the silo sends or receives the data of a new member. A repair that does not advance loses nothing.</summary>
     private bool Serves(NodeRepair repair) => repair.Reason != RepairReason.Balance
         && cluster.Find(repair.Group) is { Leader.IsNone: false } group
-        && group.Members.Any(member => member is { State: MemberState.Behind, Problem: null } && member.Silo == repair.To)
+        && group.Members.Any(member =>
+            member.Silo == repair.To && (member is { State: MemberState.Behind, Problem: null } || IsLate(repair.To)))
         && (repair.To == silo || group.Members.Any(member => member.Id == group.Leader && member.Silo == silo));
 }

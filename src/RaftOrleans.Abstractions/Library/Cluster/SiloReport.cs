@@ -50,6 +50,9 @@ internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNo
     /// <summary>A silo of an earlier program seems to run.</summary>
     public StopStage Stop { get; init; }
 
+    /// <summary>What its hook has announced before <see cref="Stop"/> shows anything.</summary>
+    public StopIntent Intent { get; init; }
+
     /// <summary>Whether it is a founding silo; false from an earlier program.</summary>
     public bool HasSeat { get; init; }
 
@@ -78,6 +81,18 @@ internal enum StopStage
     Saved = 3,
 
     NodesStop = 4,
+}
+
+/// <summary>Whether a silo that still runs is about to stop. Silos send each other the numbers.</summary>
+internal enum StopIntent
+{
+    None = 0,
+
+    /// <summary>It stops on its first check, as all silos do that are stopped together.</summary>
+    AtOnce = 1,
+
+    /// <summary>It had to wait, and stops if its next check passes.</summary>
+    AfterWait = 2,
 }
 
 /// <summary>A part of a silo that knows of problems outside the nodes. Each warning degrades the health of the cluster.</summary>

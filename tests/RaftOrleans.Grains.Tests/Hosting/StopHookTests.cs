@@ -1,0 +1,131 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Hosting;
+
+/// <summary>The hooks of the silos a, b and c, which hold one group. Silo b leads it. Times are seconds, in steps of a half.</summary>
+public sealed class StopHookTests
+{
+    private const double Never = 10_000;
+
+    [Fact]
+    public async Task Silos_that_are_deleted_together_all_stop_after_the_last_requests() =>
+        Assert.Equal<double[]>([6, 6, 8], await new Pods { Deleted = [0, 0, 2] }.RunAsync());
+
+    [Fact]
+    public async Task A_silo_that_was_needed_only_for_a_moment_waits_for_no_other() =>
+        Assert.Equal<double[]>([Never, Never, 10], await new Pods { Deleted = [Never, Never, 0], Lags = (0, 1) }.RunAsync());
+
+    /// <summary>Silo a returns, and may lag once more. The silo that has stopped stays away.</summary>
+    [Fact]
+    public async Task Only_one_of_two_silos_that_have_waited_stops()
+    {
+        foreach ((double second, double back) in Phases(0, 3).SelectMany(_ => Phases(10, 13), static (second, back) => (second, back)))
+        {
+            foreach (double lags in Phases(back, back + 8).Append(Never))
+            {
+                Pods pods = new() { Deleted = [Never, 0, second], IsBackAt = back, Lags = (lags, lags + 1) };
+
+                Assert.InRange(Assert.Single(await pods.RunAsync(), static end => end != Never), back, back + 20);
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(6)]
+    public async Task A_silo_that_has_waited_and_one_that_is_deleted_just_then_do_not_both_stop(double surveyOfB)
+    {
+        foreach (double deleted in Phases(10, 25))
+        {
+            Pods pods = new() { Deleted = [Never, deleted, 0], IsBackAt = 10, SurveyOfB = surveyOfB };
+
+            Assert.Single(await pods.RunAsync(), static end => end != Never);
+        }
+    }
+
+    /// <summary>Both announce their stop at 13 s. It takes one more round of 3 s until b sees that c has given way.</summary>
+    [Fact]
+    public async Task The_second_silo_stops_when_the_first_is_back() =>
+        Assert.Equal<double[]>([Never, 19, 43], await new Pods { Deleted = [Never, 0, 0], IsBackAt = 10, StopLasts = 20 }.RunAsync());
+
+    [Fact]
+    public async Task A_hook_that_no_stop_follows_holds_up_the_others_only_for_a_while() =>
+        Assert.Equal<double[]>([6, Never, 37.5], await new Pods { Deleted = [0, Never, 0.5], Lags = (0.5, 1), StopLasts = 0 }.RunAsync());
+
+    private static IEnumerable<double> Phases(double from, double to) =>
+        Enumerable.Range(0, (int)((to - from) * 2)).Select(step => from + (step / 2.0));
+
+    /// <summary>A survey takes one second by default, and shows the silos as they were at its start.</summary>
+    private sealed class Pods
+    {
+        private static readonly string[] Names = ["a", "b", "c"];
+        private static readonly NodeId[] Nodes = [NodeId.Of(1), NodeId.Of(2), NodeId.Of(3)];
+
+        private readonly ManualTime _time = new();
+        private readonly double[] _ended = [Never, Never, Never];
+        private StopHook[] _hooks = [];
+
+        /// <summary>When the hook of each silo begins.</summary>
+        public required double[] Deleted { get; init; }
+
+        /// <summary>Until then, silo a is away.</summary>
+        public double IsBackAt { get; init; }
+
+        /// <summary>When the node of silo a is behind.</summary>
+        public (double From, double To) Lags { get; init; }
+
+        /// <summary>A stop shows one second after its hook has ended, and is over this long after that end.</summary>
+        public double StopLasts { get; init; } = Never;
+
+        public double SurveyOfB { get; init; } = 1;
+
+        private double Now => _time.GetElapsedTime(0).TotalSeconds;
+
+        /// <returns>When the hook of each silo has ended, within a minute.</returns>
+        /// <remarks>Without a context, the clock runs the continuations itself.</remarks>
+        public Task<double[]> RunAsync() => Task.Run(() =>
+        {
+            _hooks = [.. Names.Select(name => new StopHook(() => SurveyAsync(name == "b" ? SurveyOfB : 1), name, _time))];
+            List<Task> begun = [];
+            for (; Now < 60; _time.Advance(TimeSpan.FromSeconds(0.5)))
+            {
+                begun.AddRange(Enumerable.Range(0, Names.Length).Where(silo => Deleted[silo] == Now).Select(WaitAsync));
+            }
+
+            Assert.DoesNotContain(begun, static hook => hook.IsFaulted);
+            return _ended;
+        });
+
+        private async Task WaitAsync(int silo)
+        {
+            Assert.Null(await _hooks[silo].WaitAsync(TimeSpan.FromMinutes(15), CancellationToken.None));
+            _ended[silo] = Now;
+        }
+
+        private async Task<ClusterView> SurveyAsync(double seconds)
+        {
+            SiloReport[] reports = [.. Enumerable.Range(0, Names.Length).Where(silo => silo > 0 || Now >= IsBackAt).Select(ReportOf)];
+            await Task.Delay(TimeSpan.FromSeconds(seconds), _time);
+            return new ClusterView(["g"], [.. reports.Select(static report => report.Silo.Name)], reports, KeeperReport.None);
+        }
+
+        private SiloReport ReportOf(int silo)
+        {
+            double sinceHook = Now - _ended[silo];
+            SiloTraits traits = new(Names[silo])
+            {
+                Stop = sinceHook >= 1 && sinceHook < StopLasts ? StopStage.Begun : StopStage.Running,
+                Intent = StopLasts > 0 && sinceHook >= StopLasts ? StopIntent.None : _hooks[silo].Intent,
+            };
+            bool lags = Now >= Lags.From && Now < Lags.To;
+            NodeReport node = new("g", Nodes[silo], IsRunning: true, Term: 1)
+            {
+                Membership = Membership.Of(Nodes),
+                IsSettled = true,
+                Followers = silo != 1 ? null : [new(Nodes[0], "a", lags, false), new(Nodes[2], "c", false, false)],
+            };
+            return new SiloReport(traits, [node]);
+        }
+    }
+}
