@@ -111,9 +111,5 @@ internal sealed class RandomFailures(ScenarioRun run, ScenarioAction.Failures fa
             _down.Add(node.Id.WithoutIncarnation());
             _refusal = refused.Message;
         }
-        catch (LabException refused) when (refused.Reason == LabFailure.Conflict)
-        {
-            // A step has restarted it since the status was read.
-        }
     }
 }
