@@ -88,6 +88,18 @@ public sealed class ScenarioSchemaTests
     }
 
     [Theory]
+    [InlineData("- Crash: n1")]
+    [InlineData("- heal: ALL")]
+    [InlineData("- say: 42")]
+    public void The_reader_accepts_spellings_that_the_schema_refuses(string steps)
+    {
+        string text = ScenarioTexts.With(steps, "- leader: any");
+
+        Assert.NotEmpty(Validate(text));
+        Assert.Single(ScenarioFile.Parse(text, "test.yaml").Steps);
+    }
+
+    [Theory]
     [InlineData("[True, FALSE, NULL, ~]", "[true,false,null,null]")]
     [InlineData("[0x1F, 0o17, +5, 007, .5, 5., -0.50e3]", "[31,15,5,7,0.5,5,-0.50e3]")]
     [InlineData("['True', '0x1F', 1.2.3, 0x, +, 1_000, yes]", """["True","0x1F","1.2.3","0x","+","1_000","yes"]""")]
