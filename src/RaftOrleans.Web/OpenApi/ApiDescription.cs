@@ -82,7 +82,11 @@ internal static partial class ApiDescription
         // The generator prefers the documentation of the method, which is one and the same for all routes.
         operation.Summary = metadata.OfType<IEndpointSummaryMetadata>().LastOrDefault()?.Summary;
         operation.OperationId = OperationId(context.Description.HttpMethod, path);
-        DescribeOtherFailures(operation.Responses!);
+        if (metadata.Contains(ApiEndpoint.Method))
+        {
+            DescribeOtherFailures(operation.Responses!);
+        }
+
         if ($"/{path}" is ApiPaths.Live or ApiPaths.Ready)
         {
             operation.Security = [];

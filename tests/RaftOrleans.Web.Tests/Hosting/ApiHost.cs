@@ -40,7 +40,8 @@ internal sealed class ApiHost : IAsyncDisposable
     /// <summary>The address of the port of <c>default/n2</c>.</summary>
     public Uri NodeAddress => new($"http://127.0.0.1:{_node.IPEndPoint!.Port}");
 
-    public static async Task<ApiHost> StartAsync(ILab lab, Action<RaftApiOptions>? configure = null, TimeProvider? time = null, string? siteFolder = null)
+    public static async Task<ApiHost> StartAsync(
+        ILab lab, Action<RaftApiOptions>? configure = null, TimeProvider? time = null, string? siteFolder = null, string? ownRoute = null)
     {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ListenOptions? main = null;
@@ -67,6 +68,11 @@ internal sealed class ApiHost : IAsyncDisposable
         if (siteFolder is not null)
         {
             app.MapRaftSite(siteFolder);
+        }
+
+        if (ownRoute is not null)
+        {
+            app.MapGet(ownRoute, static () => "a route of the application");
         }
 
         await app.StartAsync();

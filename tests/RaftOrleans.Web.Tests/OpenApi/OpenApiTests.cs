@@ -141,6 +141,17 @@ public sealed class OpenApiTests : ApiTest
                 .GetProperty("schema").GetProperty("$ref").GetString()));
 
     [Fact]
+    public async Task A_route_of_the_application_keeps_its_own_answers()
+    {
+        await using ApiHost host = await ApiHost.StartAsync(Lab, ownRoute: "/hello");
+
+        JsonElement route = JsonElement.Parse(await host.Client.GetStringAsync("/openapi/v1.json"))
+            .GetProperty("paths").GetProperty("/hello").GetProperty("get");
+
+        Assert.Equal("200", Assert.Single(route.GetProperty("responses").EnumerateObject()).Name);
+    }
+
+    [Fact]
     public async Task Every_route_that_takes_a_session_may_say_that_it_is_gone()
     {
         JsonElement document = await ApiDocument.GetAsync();
