@@ -1,7 +1,7 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
-namespace RaftOrleans.Grains.Tests.Hosting;
+namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>The hooks of the silos a, b and c, which hold one group. Silo b leads it. Times are seconds, in steps of a half.</summary>
 public sealed class StopHookTests
