@@ -91,14 +91,16 @@ public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
         await OpenAsync();
         SoakMeter meter = await SoakMeter.AttachAsync(Page);
         SoakSample before = await meter.MeasureAsync(TimeSpan.FromMilliseconds(200));
-        byte[] held = GC.AllocateArray<byte>(40 << 20);
+
+        // The host shares its heap with earlier tests, and tens of megabytes can become free between the two samples.
+        byte[] held = GC.AllocateArray<byte>(400 << 20);
         await Page.EvaluateAsync(
             "() => { window.held = [new Array(4 << 20).fill(0.5), Array.from({ length: 20000 }, () => document.createElement('i'))]; }");
         SoakSample after = await meter.MeasureAsync(TimeSpan.FromMilliseconds(200));
         GC.KeepAlive(held);
         Assert.InRange(after.PageHeap - before.PageHeap, 10, 100);
         Assert.InRange(after.PageNodes - before.PageNodes, 19_000, 30_000);
-        Assert.InRange(after.HostHeap - before.HostHeap, 20, 100);
+        Assert.InRange(after.HostHeap - before.HostHeap, 320, 460);
         Assert.True(after is { PageProcess: > 10, HostProcess: > 10, FramesPerSecond: > 0 }, $"{after}");
     }
 
