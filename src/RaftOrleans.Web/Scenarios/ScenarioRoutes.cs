@@ -19,7 +19,10 @@ internal sealed class ScenarioRoutes
             .Takes<ScenarioRequest>()
             .AnswersText(ScenarioUpdate.ContentType)
             .Fails(409, 501);
-        routes.Post(Path + "/{run}/continue", "Continues a run that waits at a stop", ContinueAsync).Takes<NoRequest>(isOptional: true).Answers<ControlAnswer>().Fails(404, 409);
+        routes.Post(Path + "/{run}/continue", "Continues a run that waits at a stop", ContinueAsync)
+            .Takes<NoRequest>(isOptional: true)
+            .Answers<ControlAnswer>()
+            .Fails(404, 409);
         routes.Delete(Path + "/{run}", "Cancels a run, and answers when its group is deleted", CancelAsync).Answers<ControlAnswer>().Fails(404);
     }
 

@@ -43,6 +43,7 @@ public sealed class SiloNeedTests
     [Theory]
     [InlineData("BC", "", "A")]
     [InlineData("BC", "C", "AB")]
+    [InlineData("AB", "", "BC")]
     [InlineData("AB", "B", "ABC")] // B has no report of a leader.
     public void One_end_of_a_cut_link_may_stop_if_the_leader_hears_the_other(string cut, string behind, string needed)
     {
@@ -50,6 +51,30 @@ public sealed class SiloNeedTests
 
         Assert.Equal(needed, string.Concat(whole.Silos.Where(silo =>
             new SiloNeed(Without(whole, whole.ReportOf(silo)!.Unheard), silo).Reason is not null)));
+    }
+
+    /// <summary>The leader still calls the node of C current, but B has no report of C.</summary>
+    [Theory]
+    [InlineData("ABC", "BC", false)]
+    [InlineData("ABC", "", true)]
+    [InlineData("AB", "BC", true)]
+    public void The_word_of_the_leader_counts_only_for_an_active_silo_behind_a_cut_link(string active, string cut, bool waits)
+    {
+        ClusterView others = new Reported("ABC", "ABC") { Away = "C", Cut = cut }.View;
+        ClusterView view = new(["group-0"], [.. active.Select(static silo => $"{silo}")], others.Reports, KeeperReport.None);
+
+        Assert.Equal(waits, new SiloNeed(view, "B").Reason is not null);
+    }
+
+    /// <summary>A, D and E do not reach each other. B has no report of C, so it cannot know whom C reaches.</summary>
+    [Fact]
+    public void A_silo_behind_a_cut_link_does_not_count_as_the_next_leader()
+    {
+        IEnumerable<SiloReport> reports = new Reported("ABCDE", "ABCDE") { Away = "C", Cut = "ADE" }.View.Reports
+            .Select(static report => report.Silo.Name == "B" ? report with { Unheard = ["C"] } : report);
+        ClusterView view = new(["group-0"], ["A", "B", "C", "D", "E"], reports, KeeperReport.None);
+
+        Assert.Equal("group 'group-0' needs it for its majority", new SiloNeed(view, "B").Reason);
     }
 
     [Theory]

@@ -84,7 +84,8 @@ internal sealed class SiloNeed(ClusterView cluster, string silo, Func<SiloTraits
     /// <summary>Whether the silo sends or receives the data of a new member. A repair that does not advance loses nothing.</summary>
     private bool Serves(NodeRepair repair) => repair.Reason != RepairReason.Balance
         && cluster.Find(repair.Group) is { Leader.IsNone: false } group
-        && group.Members.Any(member =>
-            member.Silo == repair.To && (member is { State: MemberState.Behind, Problem: null } || IsLate(repair.To)))
+        && group.Members.Any(member => member.Silo == repair.To && MayCatchUp(member))
         && (repair.To == silo || group.Members.Any(member => member.Id == group.Leader && member.Silo == silo));
+
+    private bool MayCatchUp(MemberView member) => member is { State: MemberState.Behind, Problem: null } || IsLate(member.Silo);
 }
