@@ -35,15 +35,20 @@ internal sealed class StopHook(ClusterSurvey survey, string silo, TimeProvider t
             return null;
         }
 
-        for (bool hasAnnounced = false; need is not null && time.GetElapsedTime(start) < maxWait;)
+        for (bool hasAnnounced = false; time.GetElapsedTime(start) < maxWait;)
         {
             ClusterView cluster = await survey().WaitAsync(cancellation);
 
             // A check counts only if it has begun after the announcement.
-            need = new SiloNeed(cluster, silo).Reason ?? (hasAnnounced ? null : need);
+            need = new SiloNeed(cluster, silo).Reason ?? (hasAnnounced ? null : "another silo may be about to stop");
+            if (need is null)
+            {
+                break;
+            }
+
             hasAnnounced = new SiloNeed(cluster, silo, GivesWay).Reason is null;
             Announce(hasAnnounced ? StopIntent.AfterWait : StopIntent.None);
-            await Task.Delay(need is null ? TimeSpan.Zero : LookAgainAfter, time, cancellation);
+            await Task.Delay(LookAgainAfter, time, cancellation);
         }
 
         Announce(StopIntent.AfterWait);

@@ -50,8 +50,6 @@ public sealed class RaftProbes
     }
 
     internal static void AddTo(IServiceCollection services) => services
-        .AddSingleton(static provider => new StopHook(
-            provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()))
         .AddSingleton(static provider => new RaftProbes(
             provider.GetRequiredService<ClusterSurvey>(),
             provider.GetRequiredService<HealthCheckService>(),

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
-/// <summary>The hooks of the silos a, b and c, which hold one group. Silo b leads it. Times are seconds, in steps of a half.</summary>
+/// <summary>The hooks of the silos a, b, c and so on, which hold one group. Silo b leads it. Times are seconds, in steps of a half.</summary>
 public sealed class StopHookTests
 {
     private const double Never = 10_000;
@@ -11,6 +11,38 @@ public sealed class StopHookTests
     [Fact]
     public async Task Silos_that_are_deleted_together_all_stop_after_the_last_requests() =>
         Assert.Equal<double[]>([6, 6, 8], await new Pods { Deleted = [0, 0, 2] }.RunAsync());
+
+    [Fact]
+    public async Task Two_of_five_silos_that_are_deleted_together_stop_although_a_third_is_away() =>
+        Assert.Equal<double[]>(
+            [Never, Never, Never, 6, 8], await new Pods { Deleted = [Never, Never, Never, 0, 2], IsBackAt = Never }.RunAsync());
+
+    [Fact]
+    public async Task The_last_majority_waits_if_the_whole_cluster_is_deleted_while_a_node_lags() =>
+        Assert.Equal<double[]>([6, Never, Never], await new Pods { Deleted = [0, 0, 0], Lags = (0, Never) }.RunAsync());
+
+    [Fact]
+    public async Task The_last_majority_waits_if_the_first_silo_was_deleted_earlier() =>
+        Assert.Equal<double[]>([6, Never, Never], await new Pods { Deleted = [0, 10, 10] }.RunAsync());
+
+    /// <summary>Silo c gives up at 12 s. Silo a is back at once, and b would be free if it did not see the stop of c coming.</summary>
+    [Fact]
+    public async Task A_silo_that_gives_up_announces_its_stop()
+    {
+        Pods pods = new() { Deleted = [Never, 12.5, 0], IsBackAt = 12, MaxWaitOfC = 10 };
+
+        Assert.Equal<double[]>([Never, Never, 12], await pods.RunAsync());
+        Assert.Equal(["group 'g' needs it for its majority"], pods.Needs);
+    }
+
+    [Fact]
+    public async Task A_silo_that_gives_up_between_its_two_checks_names_no_need_that_has_passed()
+    {
+        Pods pods = new() { Deleted = [Never, Never, 0], IsBackAt = 8, MaxWaitOfC = 10 };
+
+        Assert.Equal<double[]>([Never, Never, 12], await pods.RunAsync());
+        Assert.Equal(["another silo may be about to stop"], pods.Needs);
+    }
 
     [Fact]
     public async Task A_silo_that_was_needed_only_for_a_moment_waits_for_no_other() =>
@@ -59,11 +91,10 @@ public sealed class StopHookTests
     /// <summary>A survey takes one second by default, and shows the silos as they were at its start.</summary>
     private sealed class Pods
     {
-        private static readonly string[] Names = ["a", "b", "c"];
-        private static readonly NodeId[] Nodes = [NodeId.Of(1), NodeId.Of(2), NodeId.Of(3)];
+        private static readonly string[] Names = ["a", "b", "c", "d", "e"];
 
         private readonly ManualTime _time = new();
-        private readonly double[] _ended = [Never, Never, Never];
+        private double[] _ended = [];
         private StopHook[] _hooks = [];
 
         /// <summary>When the hook of each silo begins.</summary>
@@ -80,17 +111,25 @@ public sealed class StopHookTests
 
         public double SurveyOfB { get; init; } = 1;
 
+        public double MaxWaitOfC { get; init; } = Never;
+
+        /// <summary>The answers of the hooks that have given up.</summary>
+        public List<string> Needs { get; } = [];
+
+        private IEnumerable<int> Silos => Enumerable.Range(0, Deleted.Length);
+
         private double Now => _time.GetElapsedTime(0).TotalSeconds;
 
         /// <returns>When the hook of each silo has ended, within a minute.</returns>
         /// <remarks>Without a context, the clock runs the continuations itself.</remarks>
         public Task<double[]> RunAsync() => Task.Run(() =>
         {
+            _ended = [.. Silos.Select(static _ => Never)];
             _hooks = [.. Names.Select(name => new StopHook(() => SurveyAsync(name == "b" ? SurveyOfB : 1), name, _time))];
             List<Task> begun = [];
             for (; Now < 60; _time.Advance(TimeSpan.FromSeconds(0.5)))
             {
-                begun.AddRange(Enumerable.Range(0, Names.Length).Where(silo => Deleted[silo] == Now).Select(WaitAsync));
+                begun.AddRange(Silos.Where(silo => Deleted[silo] == Now).Select(WaitAsync));
             }
 
             Assert.DoesNotContain(begun, static hook => hook.IsFaulted);
@@ -99,13 +138,19 @@ public sealed class StopHookTests
 
         private async Task WaitAsync(int silo)
         {
-            Assert.Null(await _hooks[silo].WaitAsync(TimeSpan.FromMinutes(15), CancellationToken.None));
+            TimeSpan maxWait = TimeSpan.FromSeconds(silo == 2 ? MaxWaitOfC : Never);
+            if (await _hooks[silo].WaitAsync(maxWait, CancellationToken.None) is { } need)
+            {
+                Assert.True(Now >= maxWait.TotalSeconds, need);
+                Needs.Add(need);
+            }
+
             _ended[silo] = Now;
         }
 
         private async Task<ClusterView> SurveyAsync(double seconds)
         {
-            SiloReport[] reports = [.. Enumerable.Range(0, Names.Length).Where(silo => silo > 0 || Now >= IsBackAt).Select(ReportOf)];
+            SiloReport[] reports = [.. Silos.Where(silo => silo > 0 || Now >= IsBackAt).Select(ReportOf)];
             await Task.Delay(TimeSpan.FromSeconds(seconds), _time);
             return new ClusterView(["g"], [.. reports.Select(static report => report.Silo.Name)], reports, KeeperReport.None);
         }
@@ -119,13 +164,17 @@ public sealed class StopHookTests
                 Intent = StopLasts > 0 && sinceHook >= StopLasts ? StopIntent.None : _hooks[silo].Intent,
             };
             bool lags = Now >= Lags.From && Now < Lags.To;
-            NodeReport node = new("g", Nodes[silo], IsRunning: true, Term: 1)
+            NodeReport node = new("g", NodeOf(silo), IsRunning: true, Term: 1)
             {
-                Membership = Membership.Of(Nodes),
+                Membership = Membership.Of(Silos.Select(NodeOf)),
                 IsSettled = true,
-                Followers = silo != 1 ? null : [new(Nodes[0], "a", lags, false), new(Nodes[2], "c", false, false)],
+                Followers = silo != 1 ? null : [.. Silos.Except([1]).Select(FollowerOf)],
             };
             return new SiloReport(traits, [node]);
+
+            static NodeId NodeOf(int place) => NodeId.Of(place + 1);
+
+            FollowerReport FollowerOf(int place) => new(NodeOf(place), Names[place], place == 0 && lags, false);
         }
     }
 }

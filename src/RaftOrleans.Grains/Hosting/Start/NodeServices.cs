@@ -46,6 +46,8 @@ internal static class NodeServices
         services.AddSingleton<SiloHosts>();
         services.AddSingleton<ClusterWatch>();
         services.AddSingleton<ClusterSurvey>(static provider => () => provider.GetRequiredService<ClusterWatch>().SurveyAsync());
+        services.AddSingleton(static provider => new StopHook(
+            provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()));
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
         services.TryAddSingleton<IRaftBackup, RaftBackup>();
         SiloWorker.Add<StartRestore>(services);
