@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 
 namespace RaftOrleans.SystemTests.Samples;
@@ -22,6 +23,25 @@ public sealed class TicketsTests
             using StreamReader changes = new(await sample.Client.GetStreamAsync("/changes"));
             Assert.Contains("\"A1\"", await changes.ReadLineAsync(), StringComparison.Ordinal);
             await HealthyAsync(sample);
+        }
+
+        Directory.Delete(directory, recursive: true);
+    }
+
+    /// <summary>A host that waited for the stream would outlast the test.</summary>
+    [UnixFact]
+    public async Task An_open_stream_does_not_hold_up_the_stop()
+    {
+        string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
+        string[] settings = [$"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--shutdownTimeoutSeconds=3600"];
+        await using (TestProcess sample = await Programs.StartSampleAsync("Tickets", directory, settings))
+        {
+            using StreamReader changes = new(await sample.Client.GetStreamAsync("/changes"));
+            Assert.NotNull(await changes.ReadLineAsync());
+
+            sample.Signal(PosixSignal.SIGTERM);
+
+            Assert.Equal(0, await sample.ExitAsync());
         }
 
         Directory.Delete(directory, recursive: true);
