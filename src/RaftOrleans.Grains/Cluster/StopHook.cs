@@ -40,7 +40,7 @@ internal sealed class StopHook(ClusterSurvey survey, string silo, TimeProvider t
             ClusterView cluster = await survey().WaitAsync(cancellation);
 
             // A check counts only if it has begun after the announcement.
-            need = new SiloNeed(cluster, silo).Reason ?? (hasAnnounced ? null : "another silo may be about to stop");
+            need = new SiloNeed(cluster, silo).Reason ?? (hasAnnounced ? null : "its second check is missing");
             if (need is null)
             {
                 break;

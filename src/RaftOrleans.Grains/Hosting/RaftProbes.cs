@@ -15,18 +15,23 @@ public sealed class RaftProbes
     private readonly ClusterSurvey _survey;
     private readonly HealthCheckService _checks;
     private readonly StopHook _hook;
+    private readonly Task _stopBegun;
     private readonly string _silo;
     private readonly TimeProvider _time;
     private readonly Lazy<long> _firstAsked;
 
-    internal RaftProbes(ClusterSurvey survey, HealthCheckService checks, StopHook hook, string silo, TimeProvider time) =>
-        (_survey, _checks, _hook, _silo, _time, _firstAsked) = (survey, checks, hook, silo, time, new Lazy<long>(time.GetTimestamp));
+    internal RaftProbes(ClusterSurvey survey, HealthCheckService checks, StopHook hook, Task stopBegun, string silo, TimeProvider time)
+    {
+        (_survey, _checks, _hook, _stopBegun, _silo, _time) = (survey, checks, hook, stopBegun, silo, time);
+        _firstAsked = new Lazy<long>(time.GetTimestamp);
+    }
 
     /// <summary>Returns the status and text of an HTTP response: 200 for yes, 503 for no, and 404 for an unknown probe.</summary>
     /// <param name="probe">
     /// <c>live</c>: the process answers. <c>ready</c>: the silo may get traffic. <c>cluster</c>: the cluster is healthy.
     /// <c>started</c>: a rollout may continue with the next silo. <c>may-stop</c>: no majority and no repair needs this silo.
     /// <c>before-stop</c> waits 5 s for the last requests. If the silo was needed at its start, it waits until <c>may-stop</c> succeeds.
+    /// It ends at once when the host begins to stop.
     /// </param>
     /// <param name="maxWait">After this time <c>started</c> and <c>before-stop</c> give up, and succeed.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -54,6 +59,7 @@ public sealed class RaftProbes
             provider.GetRequiredService<ClusterSurvey>(),
             provider.GetRequiredService<HealthCheckService>(),
             provider.GetRequiredService<StopHook>(),
+            provider.GetRequiredService<StopStages>().Begun,
             provider.GetRequiredService<ILocalSiloDetails>().Name,
             provider.GetClock()));
 
@@ -78,8 +84,17 @@ public sealed class RaftProbes
         return Answer(report.MayStopSilo || waitsInVain || waited >= maxWait, report.Summary);
     }
 
-    private async Task<(int, string)> WaitBeforeStopAsync(TimeSpan maxWait, CancellationToken cancellation) =>
-        await _hook.WaitAsync(maxWait, cancellation) is { } need
-            ? Answer(isYes: true, $"the wait has timed out, although {need}")
-            : MayStop(need: null);
+    /// <remarks>A web server that stops waits for its requests. It would use up the time that the silo needs for its own stop.</remarks>
+    private async Task<(int, string)> WaitBeforeStopAsync(TimeSpan maxWait, CancellationToken cancellation)
+    {
+        using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        Task<string?> waiting = _hook.WaitAsync(maxWait, end.Token);
+        if (await Task.WhenAny(waiting, _stopBegun) == waiting)
+        {
+            return await waiting is { } need ? Answer(isYes: true, $"the wait has timed out, although {need}") : MayStop(need: null);
+        }
+
+        await end.CancelAsync();
+        return Answer(isYes: true, "this silo has begun to stop");
+    }
 }

@@ -41,7 +41,7 @@ public sealed class StopHookTests
         Pods pods = new() { Deleted = [Never, Never, 0], IsBackAt = 8, MaxWaitOfC = 10 };
 
         Assert.Equal<double[]>([Never, Never, 12], await pods.RunAsync());
-        Assert.Equal(["another silo may be about to stop"], pods.Needs);
+        Assert.Equal(["its second check is missing"], pods.Needs);
     }
 
     [Fact]

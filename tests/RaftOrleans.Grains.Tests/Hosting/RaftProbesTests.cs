@@ -12,6 +12,7 @@ public sealed class RaftProbesTests : IDisposable
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(15);
 
     private readonly ManualTime _time = new();
+    private readonly TaskCompletionSource _stopBegun = new();
     private readonly ServiceProvider _services;
     private readonly RaftProbes _probes;
     private volatile ClusterView _view = View("abc");
@@ -23,7 +24,8 @@ public sealed class RaftProbesTests : IDisposable
             .AddCheck(RaftHealthChecks.Cluster, static () => HealthCheckResult.Degraded("no reserve"))
             .Services.BuildServiceProvider();
         ClusterSurvey survey = () => Task.FromResult(_view);
-        _probes = new(survey, _services.GetRequiredService<HealthCheckService>(), new StopHook(survey, "a", _time), "a", _time);
+        StopHook hook = new(survey, "a", _time);
+        _probes = new(survey, _services.GetRequiredService<HealthCheckService>(), hook, _stopBegun.Task, "a", _time);
     }
 
     public void Dispose() => _services.Dispose();
@@ -115,6 +117,24 @@ public sealed class RaftProbesTests : IDisposable
         });
 
         Assert.Equal((false, true), (afterShortReturn, afterReturn));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(60)]
+    public async Task The_hook_ends_at_once_when_the_host_begins_to_stop(int secondsBefore)
+    {
+        _view = View("ab");
+        Task<(int, string)> hook = await Task.Run(() =>
+        {
+            Task<(int, string)> waiting = _probes.AnswerAsync("before-stop", MaxWait);
+            Assert.False(Ends(waiting, _view, secondsBefore));
+            return Task.FromResult(waiting);
+        });
+
+        _stopBegun.SetResult();
+
+        Assert.Equal((200, "this silo has begun to stop"), await hook.WaitAsync(TimeSpan.FromMinutes(1)));
     }
 
     private static ClusterView View(string silos, string down = "")

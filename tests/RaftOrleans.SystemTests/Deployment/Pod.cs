@@ -75,6 +75,20 @@ internal sealed class Pod : IAsyncDisposable
         _network.Detach(_ordinal);
     }
 
+    /// <summary>Deletes a pod that is needed, and sends it the signal while its hook waits.</summary>
+    /// <returns>The answer of the hook.</returns>
+    public async Task<string> InterruptHookAsync()
+    {
+        await _deleted.CancelAsync();
+        await _probing;
+        Task<string> hook = Http.GetStringAsync(_container.Text("lifecycle.preStop.httpGet.path"));
+        using HttpResponseMessage mayStop = await Http.GetAsync("/health/may-stop");
+        Assert.False(mayStop.IsSuccessStatusCode || hook.IsCompleted, Log);
+        _process.Signal(PosixSignal.SIGTERM);
+        Assert.True(await _process.ExitAsync() == 0, Log);
+        return await hook;
+    }
+
     /// <summary>Its machine fails: the other pods do not even see their connections close.</summary>
     public async Task LoseAsync()
     {

@@ -57,6 +57,24 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
         }
     }
 
+    [NetworkNamespaceFact]
+    public async Task A_signal_ends_the_wait_of_a_pod_that_is_needed()
+    {
+        using ContainerNetwork network = new();
+        try
+        {
+            Pod[] pods = [.. Enumerable.Range(0, _set.Number("spec.replicas")).Select(ordinal => Create(ordinal, network))];
+            await UntilAsync(() => pods.All(static pod => pod.IsReady), "all pods are ready", pods);
+            await pods[0].DeleteAsync().WaitAsync(Deadline);
+
+            Assert.Equal("this silo has begun to stop", await pods[1].InterruptHookAsync());
+        }
+        finally
+        {
+            await Task.WhenAll(_created.Select(static pod => pod.DisposeAsync().AsTask()));
+        }
+    }
+
     private async Task LoseOnePodAndRestartAnotherAsync(ContainerNetwork network)
     {
         await _pods[0].LoseAsync();
