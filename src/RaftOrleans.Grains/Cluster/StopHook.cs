@@ -30,12 +30,8 @@ internal sealed class StopHook(ClusterSurvey survey, string silo, TimeProvider t
         string? need = new SiloNeed(await survey().WaitAsync(cancellation), silo, static other => other.Intent == StopIntent.AtOnce).Reason;
         Announce(need is null ? StopIntent.AtOnce : StopIntent.None);
         await Task.Delay(LastRequests, time, cancellation);
-        if (need is null)
-        {
-            return null;
-        }
 
-        for (bool hasAnnounced = false; time.GetElapsedTime(start) < maxWait;)
+        for (bool hasAnnounced = false; need is not null && time.GetElapsedTime(start) < maxWait;)
         {
             ClusterView cluster = await survey().WaitAsync(cancellation);
 
@@ -47,16 +43,17 @@ internal sealed class StopHook(ClusterSurvey survey, string silo, TimeProvider t
             }
 
             hasAnnounced = new SiloNeed(cluster, silo, GivesWay).Reason is null;
-            Announce(hasAnnounced ? StopIntent.AfterWait : StopIntent.None);
+            Announce(hasAnnounced ? StopIntent.Firm : StopIntent.None);
             await Task.Delay(LookAgainAfter, time, cancellation);
         }
 
-        Announce(StopIntent.AfterWait);
+        // The signal may follow much later. From now on, every other hook counts this stop.
+        Announce(StopIntent.Firm);
         return need;
     }
 
     /// <summary>If two silos stand in each other's way, the one with the later name takes its announcement back.</summary>
-    private bool GivesWay(SiloTraits other) => other.Intent == StopIntent.AfterWait && string.CompareOrdinal(other.Name, silo) > 0;
+    private bool GivesWay(SiloTraits other) => other.Intent == StopIntent.Firm && string.CompareOrdinal(other.Name, silo) > 0;
 
     private void Announce(StopIntent intent) => _last = new Announcement(intent, time.GetTimestamp());
 

@@ -25,6 +25,16 @@ public sealed class StopHookTests
     public async Task The_last_majority_waits_if_the_first_silo_was_deleted_earlier() =>
         Assert.Equal<double[]>([6, Never, Never], await new Pods { Deleted = [0, 10, 10] }.RunAsync());
 
+    /// <summary>The hook of silo a ends at 6 s.</summary>
+    [Fact]
+    public async Task A_silo_that_is_deleted_later_waits_for_one_whose_signal_has_not_come_yet()
+    {
+        foreach (double deleted in Phases(6, 26))
+        {
+            Assert.Equal<double[]>([6, Never, Never], await new Pods { Deleted = [0, Never, deleted], SignalAfter = 20 }.RunAsync());
+        }
+    }
+
     /// <summary>Silo c gives up at 12 s. Silo a is back at once, and b would be free if it did not see the stop of c coming.</summary>
     [Fact]
     public async Task A_silo_that_gives_up_announces_its_stop()
@@ -83,7 +93,7 @@ public sealed class StopHookTests
 
     [Fact]
     public async Task A_hook_that_no_stop_follows_holds_up_the_others_only_for_a_while() =>
-        Assert.Equal<double[]>([6, Never, 37.5], await new Pods { Deleted = [0, Never, 0.5], Lags = (0.5, 1), StopLasts = 0 }.RunAsync());
+        Assert.Equal<double[]>([6, Never, 40.5], await new Pods { Deleted = [0, Never, 0.5], Lags = (0.5, 1), StopLasts = 0 }.RunAsync());
 
     private static IEnumerable<double> Phases(double from, double to) =>
         Enumerable.Range(0, (int)((to - from) * 2)).Select(step => from + (step / 2.0));
@@ -106,7 +116,10 @@ public sealed class StopHookTests
         /// <summary>When the node of silo a is behind.</summary>
         public (double From, double To) Lags { get; init; }
 
-        /// <summary>A stop shows one second after its hook has ended, and is over this long after that end.</summary>
+        /// <summary>A stop shows this long after its hook has ended.</summary>
+        public double SignalAfter { get; init; } = 1;
+
+        /// <summary>A stop is over this long after its hook has ended.</summary>
         public double StopLasts { get; init; } = Never;
 
         public double SurveyOfB { get; init; } = 1;
@@ -160,7 +173,7 @@ public sealed class StopHookTests
             double sinceHook = Now - _ended[silo];
             SiloTraits traits = new(Names[silo])
             {
-                Stop = sinceHook >= 1 && sinceHook < StopLasts ? StopStage.Begun : StopStage.Running,
+                Stop = sinceHook >= SignalAfter && sinceHook < StopLasts ? StopStage.Begun : StopStage.Running,
                 Intent = StopLasts > 0 && sinceHook >= StopLasts ? StopIntent.None : _hooks[silo].Intent,
             };
             bool lags = Now >= Lags.From && Now < Lags.To;

@@ -99,6 +99,11 @@ public sealed class SiloNeedTests
         Assert.NotNull(new SiloNeed(Without(new Reported("ABC", "CAB").View, ["C"]), "C").Reason);
 
     [Fact]
+    public void The_reason_names_a_silo_that_still_runs_but_is_about_to_stop() => Assert.Equal(
+        "group 'group-0' needs it for its majority, because silo 'C' is about to stop",
+        new SiloNeed(new Reported("ABC", "ABC") { Stopping = "C" }.View, "A").Reason);
+
+    [Fact]
     public void A_group_without_a_majority_does_not_free_a_silo_that_another_group_needs()
     {
         ClusterView view = new Reported("ABCD", "ACD", "ABC") { Away = "CD" }.View;

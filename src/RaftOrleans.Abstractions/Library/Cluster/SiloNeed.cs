@@ -23,7 +23,9 @@ internal sealed class SiloNeed(ClusterView cluster, string silo, Func<SiloTraits
 
             if (cluster.Groups.FirstOrDefault(LosesMajority) is { } needy)
             {
-                return $"group '{needy.Name}' needs it for its majority";
+                string? leaving = needy.Members.FirstOrDefault(member => member.Runs && member.Silo != silo && Leaves(member.Silo!))?.Silo;
+                string cause = leaving is null ? "" : $", because silo '{leaving}' is about to stop";
+                return $"group '{needy.Name}' needs it for its majority{cause}";
             }
 
             NodeRepair? served = cluster.Keeper.Repairs.Concat(cluster.Reports.SelectMany(static report => report.Repairs))

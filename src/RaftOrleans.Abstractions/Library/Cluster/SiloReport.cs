@@ -88,11 +88,11 @@ internal enum StopIntent
 {
     None = 0,
 
-    /// <summary>It stops on its first check, as all silos do that are stopped together.</summary>
+    /// <summary>Its hook has just begun. Silos that are stopped together ignore this of each other.</summary>
     AtOnce = 1,
 
-    /// <summary>It had to wait, and stops if its next check passes.</summary>
-    AfterWait = 2,
+    /// <summary>Its hook has let it go, or will if the next check passes.</summary>
+    Firm = 2,
 }
 
 /// <summary>A part of a silo that knows of problems outside the nodes. Each warning degrades the health of the cluster.</summary>
