@@ -42,12 +42,7 @@ internal static class NodeServices
         services.AddSingleton<SiloNodes>();
         services.AddSingleton(NewSearchBudget).AddKeyedSingleton(GroupClients.Providers, static (provider, _) => NewSearchBudget(provider));
         services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
-        services.AddSingleton<LocalSilo>();
-        services.AddSingleton<SiloHosts>();
-        services.AddSingleton<ClusterWatch>();
-        services.AddSingleton<ClusterSurvey>(static provider => () => provider.GetRequiredService<ClusterWatch>().SurveyAsync());
-        services.AddSingleton(static provider => new StopHook(
-            provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()));
+        AddSurveys(services);
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
         services.TryAddSingleton<IRaftBackup, RaftBackup>();
         SiloWorker.Add<StartRestore>(services);
@@ -87,6 +82,17 @@ internal static class NodeServices
             provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             provider.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf));
+    }
+
+    /// <summary>What this silo reports to the others, and what it learns from their reports.</summary>
+    private static void AddSurveys(IServiceCollection services)
+    {
+        services.AddSingleton<LocalSilo>();
+        services.AddSingleton<SiloHosts>();
+        services.AddSingleton<ClusterWatch>();
+        services.AddSingleton<ClusterSurvey>(static provider => () => provider.GetRequiredService<ClusterWatch>().SurveyAsync());
+        services.AddSingleton(static provider => new StopHook(
+            provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()));
     }
 
     public static void AddFilesTo(IServiceCollection services, Func<WriteAheadLog> open)
