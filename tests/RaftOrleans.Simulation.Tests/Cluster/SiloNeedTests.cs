@@ -100,7 +100,7 @@ public sealed class SiloNeedTests
 
     [Fact]
     public void The_reason_names_a_silo_that_still_runs_but_is_about_to_stop() => Assert.Equal(
-        "group 'group-0' needs it for its majority, because silo 'C' is about to stop",
+        "group 'group-0' needs it for its majority, and silo 'C' is about to stop",
         new SiloNeed(new Reported("ABC", "ABC") { Stopping = "C" }.View, "A").Reason);
 
     [Fact]

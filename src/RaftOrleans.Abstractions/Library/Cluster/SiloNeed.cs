@@ -24,8 +24,8 @@ internal sealed class SiloNeed(ClusterView cluster, string silo, Func<SiloTraits
             if (cluster.Groups.FirstOrDefault(LosesMajority) is { } needy)
             {
                 string? leaving = needy.Members.FirstOrDefault(member => member.Runs && member.Silo != silo && Leaves(member.Silo!))?.Silo;
-                string cause = leaving is null ? "" : $", because silo '{leaving}' is about to stop";
-                return $"group '{needy.Name}' needs it for its majority{cause}";
+                string also = leaving is null ? "" : $", and silo '{leaving}' is about to stop";
+                return $"group '{needy.Name}' needs it for its majority{also}";
             }
 
             NodeRepair? served = cluster.Keeper.Repairs.Concat(cluster.Reports.SelectMany(static report => report.Repairs))
