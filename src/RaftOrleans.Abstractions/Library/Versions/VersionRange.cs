@@ -43,6 +43,9 @@ internal static class ClusterVersions
 
     /// <summary>Grain states that name their serializer.</summary>
     public const int Marks = 9;
+
+    /// <summary>Grain states in the default format that keeps every value.</summary>
+    public const int WholeStates = 10;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>
