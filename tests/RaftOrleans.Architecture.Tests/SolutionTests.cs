@@ -9,7 +9,7 @@ public class SolutionTests
     {
         string[] outside = ["tests/RaftOrleans.Dashboard.Tests", "bench", "samples/Aspire"];
         var solution = File.ReadAllText(Path.Combine(Repository.Top, "RaftOrleans.sln"));
-        var missing = new[] { "src", "tests", "bench", "samples", "eng" }
+        var missing = new[] { "src", "tests", "bench", "samples" }
             .SelectMany(directory => Repository.Files(directory, "*.csproj"))
             .Where(project => !solution.Contains(Path.GetFileName(project), StringComparison.Ordinal));
 
