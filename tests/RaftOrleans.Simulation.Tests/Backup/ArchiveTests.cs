@@ -62,7 +62,7 @@ public sealed class ArchiveTests
     }
 
     [Theory]
-    [InlineData("\"Format\": 1", "\"Format\": 4", "has format 4")]
+    [InlineData("\"Format\": 1", "\"Format\": 5", "has format 5")]
     [InlineData("\"Name\": \"group-1\"", "\"Name\": \"group-0\"", "names a group twice")]
     [InlineData("\"Name\": \"group-1\"", "\"Name\": \"../x\"", "an invalid one")]
     [InlineData("\"Groups\": [", "\"Groups\": [ null,", "an invalid one")]

@@ -70,6 +70,7 @@ public sealed class BackupJobTests : IDisposable
     [InlineData(ClusterVersions.Limits, 2)]
     [InlineData(ClusterVersions.Conventions, 2)]
     [InlineData(ClusterVersions.Marks, 3)]
+    [InlineData(ClusterVersions.WholeStates, 4)]
     public async Task A_backup_has_the_format_of_its_cluster_and_an_older_cluster_refuses_it(int version, int format)
     {
         await SaveAsync(new ScriptedCluster { Version = version }, isFile: true);

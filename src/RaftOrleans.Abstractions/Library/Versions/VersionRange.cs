@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Marks);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.WholeStates);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");

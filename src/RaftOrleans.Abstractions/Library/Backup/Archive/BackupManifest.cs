@@ -11,7 +11,7 @@ namespace RaftOrleans.Lab;
 internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTimeOffset Time, TimeSpan MaxPause, IReadOnlyList<SavedGroup> Groups)
 {
     public const int FirstFormat = 1;
-    public const int CurrentFormat = 3;
+    public const int CurrentFormat = 4;
     public const string FileName = "manifest.json";
     public const string ChecksumName = "manifest.sha256";
 
@@ -24,7 +24,8 @@ internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTim
     };
 
     /// <summary>The version of the cluster with which each format begins.</summary>
-    private static readonly int[] FirstVersions = [ClusterVersions.First, ClusterVersions.Limits, ClusterVersions.Marks];
+    private static readonly int[] FirstVersions =
+        [ClusterVersions.First, ClusterVersions.Limits, ClusterVersions.Marks, ClusterVersions.WholeStates];
 
     /// <summary>Whether the cluster may have had more groups. Their names then do not tell how many a storage had.</summary>
     public bool LacksGroups { get; init; }
