@@ -26,7 +26,7 @@ internal sealed partial class UnsavedGrains(StopStages stages, IGrainContextAcce
         },
     };
 
-    /// <param name="unfinished">The grains that were still at work at a timeout.</param>
+    /// <param name="unfinished">The grains that were still at work at the host's timeout.</param>
     public void Log(IGrainContext[] unfinished)
     {
         foreach (IGrouping<string, GrainId> group in _failed.Distinct().GroupBy(static call => call.Group, static call => call.Grain))
@@ -48,7 +48,6 @@ internal sealed partial class UnsavedGrains(StopStages stages, IGrainContextAcce
     private partial void LogUnanswered(string group, int count, string grains);
 
     [LoggerMessage(Level = LogLevel.Error, Message =
-        "The host's ShutdownTimeout or Orleans' DeactivationTimeout has ended,"
-        + " so the last changes of {Count} grain(s) may not be saved: {Grains}")]
+        "The host's ShutdownTimeout has ended, so the last changes of {Count} grain(s) may not be saved: {Grains}")]
     private partial void LogUnfinished(int count, string grains);
 }

@@ -1,8 +1,6 @@
-using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Orleans.Configuration;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
@@ -29,7 +27,7 @@ public sealed class SlowStopTests : IAsyncLifetime
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Majorities_move_and_grains_save_while_a_service_or_a_callback_holds_up_the_stop(bool isService)
+    public async Task Majorities_move_and_grains_stay_while_a_service_or_a_callback_holds_up_the_stop(bool isService)
     {
         await StartAsync(builder => builder.Services.AddHostedService(_ => new SlowService(_ => _released.Task)));
         if (!isService)
@@ -37,65 +35,31 @@ public sealed class SlowStopTests : IAsyncLifetime
             _silos[1].Get<IHostApplicationLifetime>().ApplicationStopping.Register(_released.Task.Wait);
         }
 
-        await _silos.Diary(1, "early").ReadAsync();
+        await _silos.Diary(1, "kept").ReadAsync();
 
         _silos.ProcessOf(1)!.Stop();
-        await _silos.UntilAsync(() => _silos.Diaries.Saved.Contains("early"), "the grain has saved");
         await _silos.UntilAsync(async () => HasHandedOver(await _silos[0].Get<ClusterWatch>().SurveyAsync()), "the majorities have moved");
+        Assert.Empty(_silos.Diaries.Saved);
         _silos.Kill([1]);
 
-        Assert.Equal(2, await _silos[0].Services.GetRequiredKeyedService<IRaftCounter>(Diaries.Counter).AddAsync(1));
+        Assert.Equal(1, await _silos[0].Services.GetRequiredKeyedService<IRaftCounter>(Diaries.Counter).AddAsync(1));
     }
 
     [Fact]
-    public async Task A_grain_that_a_service_calls_at_the_end_of_a_short_timeout_still_saves()
+    public async Task A_service_that_uses_the_whole_timeout_finds_its_grains_as_they_were()
     {
-        IDiary late = null!;
-        await StartAsync(builder => builder.Services
+        (IForgetful tally, int count) = (null!, 0);
+        _silos.Application = builder => builder.Services
             .Configure<HostOptions>(static host => host.ShutdownTimeout = TimeSpan.FromSeconds(2))
             .AddHostedService(_ => new SlowService(async timeout =>
             {
                 await Task.Delay(Timeout.Infinite, timeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                await late.ReadAsync();
-            })));
-        late = _silos.Diary(1, "late");
-
-        await _silos.StopAsync(1);
-
-        Assert.Contains("late", _silos.Diaries.Saved);
-    }
-
-    [Fact]
-    public async Task A_quick_service_finds_its_grains_as_they_were()
-    {
-        (Stopwatch stop, bool wasSavedEarly) = (new(), true);
-        await StartAsync(builder => builder.Services.AddHostedService(_ => new SlowService(async _ =>
-        {
-            await _silos.UntilAsync(() => _silos[0].Get<SiloNodes>().All.Count() > Groups, "the hand-over has begun");
-            wasSavedEarly = !_silos.Diaries.Saved.IsEmpty && stop.Elapsed < TimeSpan.FromSeconds(2.9);
-        })));
-        await _silos.Diary(1, "kept").ReadAsync();
-
-        stop.Start();
-        await _silos.StopAsync(1);
-
-        Assert.Equal((false, "kept"), (wasSavedEarly, Assert.Single(_silos.Diaries.Saved)));
-    }
-
-    [Fact]
-    public async Task A_slow_service_finds_the_grains_that_cannot_save_as_they_were()
-    {
-        (IForgetful tally, int count) = (null!, 0);
-        _silos.Application = builder => builder.Services.AddHostedService(_ => new SlowService(async _ =>
-        {
-            await _silos.UntilAsync(() => _silos.Diaries.Saved.Contains("saving"), "an early round has ended");
-            count = await tally.CountAsync();
-        }));
+                count = await tally.CountAsync();
+            }));
         await _silos.StartAsync(0);
         await _silos.UntilGroupsExistAsync();
         tally = _silos[0].Get<IGrainFactory>().GetGrain<IForgetful>("tally");
         await tally.CountAsync();
-        await _silos.Diary(0, "saving").ReadAsync();
 
         await _silos.StopAsync(0);
 
@@ -103,24 +67,18 @@ public sealed class SlowStopTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_grain_whose_early_deactivation_reaches_Orleans_timeout_is_named()
+    public async Task Grains_save_while_the_silo_waits_for_its_hand_over()
     {
-        TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        _silos.Application = builder => builder.Services
-            .Configure<GrainCollectionOptions>(static grains => grains.DeactivationTimeout = TimeSpan.FromMilliseconds(200))
-            .AddHostedService(_ => new SlowService(_ => ended.Task));
-        _silos.Diaries.BeforeSaving["slow"] = grain =>
-        {
-            ((IGrainBase)grain).GrainContext.Deactivated.ContinueWith(_ => ended.SetResult(), TaskScheduler.Default).Ignore();
-            return _released.Task;
-        };
+        _silos.Application = builder => builder.Services.AddSingleton<ISiloPart>(new SlowHandover(_released.Task));
         await _silos.StartAsync(0);
         await _silos.UntilGroupsExistAsync();
-        await _silos.Diary(0, "slow").ReadAsync();
+        await _silos.Diary(0, "saving").ReadAsync();
+        SiloLifecycle lifecycle = _silos[0].Services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<SiloLifecycle>().Single();
 
-        await _silos.StopAsync(0);
+        _silos.ProcessOf(0)!.Stop();
+        await _silos.UntilAsync(() => _silos.Diaries.Saved.Contains("saving"), "the grain has saved");
 
-        Assert.Matches("Error: .*DeactivationTimeout .* may not be saved: diary/slow", string.Join('\n', _silos.Logged));
+        Assert.Equal(SiloSteps.Majorities.Waits, lifecycle.StopWaits);
     }
 
     [Fact]
@@ -150,7 +108,13 @@ public sealed class SlowStopTests : IAsyncLifetime
         await _silos.StopAsync(2);
     }
 
-    private static bool HasHandedOver(ClusterView view) => view.Groups.All(static group => group.IsSettled && !group.DependsOn("silo-1"));
+    private static bool HasHandedOver(ClusterView view) => view.Groups.All(static group =>
+        group.IsSettled && group.IsMajority(group.Members.Where(static member => member is { Silo: "silo-0", Runs: true })));
+
+    private sealed class SlowHandover(Task ended) : ISiloPart
+    {
+        public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Majorities, _ => ended);
+    }
 
     private sealed class SlowService(Func<CancellationToken, Task> stop) : IHostedService
     {
@@ -167,10 +131,12 @@ public interface IForgetful : IGrainWithStringKey
     Task<int> CountAsync();
 }
 
-/// <summary>It counts its calls in memory.</summary>
-public sealed class Forgetful : Grain, IForgetful
+/// <summary>It counts its calls in memory, and has work to do when it is deactivated.</summary>
+public sealed class Forgetful : Grain, IForgetful, IDisposable
 {
     private int _calls;
 
     public Task<int> CountAsync() => Task.FromResult(++_calls);
+
+    public void Dispose() => _calls = 0;
 }

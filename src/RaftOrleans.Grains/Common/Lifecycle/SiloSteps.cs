@@ -70,7 +70,7 @@ internal static class SiloSteps
     public static readonly SiloStep EndWork = Stop(Active, "for the end of its background work");
     public static readonly SiloStep Handover = Stop(Active, "until other silos lead its groups", seconds: 3);
 
-    /// <summary>It also ends after a third of the <c>ShutdownTimeout</c>.</summary>
+    /// <summary>Its work begins with <see cref="Majorities"/>. It also ends after a third of the <c>ShutdownTimeout</c>.</summary>
     public static readonly SiloStep FirstRound = Stop(Active, "until the stopping silos have saved their grains", seconds: 60);
 
     // Orleans activates no more grains here. It has no stage between that change and the deactivation, so two steps share one.

@@ -1,36 +1,21 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
-using Microsoft.Extensions.Options;
-using Orleans.Configuration;
 using Orleans.Metadata;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>The activations on this silo that Raft groups do not run on. Orleans' own list is not public. Thread-safe.</summary>
 /// <remarks>The working set misses a grain that is still activating, and a configurator misses the workers of a stateless grain.</remarks>
-internal sealed class ApplicationGrains(IOptions<GrainCollectionOptions> collection)
-    : IConfigureGrainContextProvider, IConfigureGrainContext, IActivationWorkingSetObserver
+internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfigureGrainContext, IActivationWorkingSetObserver
 {
     /// <summary>Orleans' own limit and reason, so that a grain sees no difference.</summary>
     private static readonly ParallelOptions AtOnce = new() { MaxDegreeOfParallelism = Environment.ProcessorCount * 512 };
     private static readonly DeactivationReason Reason = new(DeactivationReasonCode.ShuttingDown, "This process is terminating.");
 
-    /// <summary>A timer may fire a little before the precise clock has reached its time.</summary>
-    private static readonly TimeSpan TimerTolerance = TimeSpan.FromMilliseconds(20);
-
     /// <summary>The value says whether the activation has completed.</summary>
     private readonly ConcurrentDictionary<IGrainContext, bool> _grains = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>When a round has first asked each grain to deactivate.</summary>
-    private readonly ConcurrentDictionary<IGrainContext, long> _asked = new(ReferenceEqualityComparer.Instance);
-    private readonly ConcurrentQueue<IGrainContext> _cutShort = new();
-
     private CancellationToken _timeout;
-
-    /// <summary>
-    /// The grains whose deactivation has reached Orleans' own timeout. After an early round, that may come before the host's.
-    /// </summary>
-    public IGrainContext[] CutShort => [.. _cutShort];
 
     /// <summary>After the host's timeout, these include the grains that it has cut short.</summary>
     public IGrainContext[] All => [.. _grains.Keys];
@@ -49,7 +34,6 @@ internal sealed class ApplicationGrains(IOptions<GrainCollectionOptions> collect
         _timeout = timeout;
         return Parallel.ForEachAsync(grains, AtOnce, (grain, _) =>
         {
-            _asked.TryAdd(grain, HostClock.Time.GetTimestamp());
             grain.Deactivate(Reason, timeout);
             return new ValueTask(grain.Deactivated);
         });
@@ -83,11 +67,6 @@ internal sealed class ApplicationGrains(IOptions<GrainCollectionOptions> collect
         if (member is IGrainContext grain && !_timeout.IsCancellationRequested)
         {
             _grains.TryRemove(grain, out _);
-            if (_asked.TryRemove(grain, out long asked)
-                && HostClock.Time.GetElapsedTime(asked) >= collection.Value.DeactivationTimeout - TimerTolerance)
-            {
-                _cutShort.Enqueue(grain);
-            }
         }
     }
 }

@@ -27,10 +27,6 @@ internal sealed partial class MajorityStop(
     private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
     private readonly StopSignal _siloStops = new(), _timeout = new();
     private Task _work = Task.CompletedTask;
-    private volatile bool _isRunning;
-
-    /// <summary>Whether the stop waits for it now.</summary>
-    public bool IsRunning => _isRunning;
 
     public TimeProvider Time => HostClock.Time;
 
@@ -73,9 +69,7 @@ internal sealed partial class MajorityStop(
         MajorityHandover handover = new(silo.Name, this);
         do
         {
-            _isRunning = MayBeNeeded;
-            bool wasInTime = !_isRunning || await _inTurn.StartNew(() => handover.RunAsync(Limit, _timeout.Token)).Unwrap();
-            _isRunning = false;
+            bool wasInTime = !MayBeNeeded || await _inTurn.StartNew(() => handover.RunAsync(Limit, _timeout.Token)).Unwrap();
             if (!wasInTime)
             {
                 return;

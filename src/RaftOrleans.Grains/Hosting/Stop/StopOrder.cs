@@ -10,7 +10,6 @@ namespace RaftOrleans.Grains;
 internal sealed partial class StopOrder(
     ApplicationGrains grains,
     StopStages stages,
-    EarlySaves earlySaves,
     StoppingSilos others,
     StoppingClients clients,
     UnsavedGrains unsaved,
@@ -22,6 +21,7 @@ internal sealed partial class StopOrder(
     : ISiloPart
 {
     private readonly ILogger _logger = new GuardedLogger(logger);
+    private Task _firstRound = Task.CompletedTask;
     private long _began;
 
     /// <summary>Whether the host's time was over before the first round.</summary>
@@ -40,15 +40,13 @@ internal sealed partial class StopOrder(
         .AddSingleton<ApplicationGrains>()
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
-        .AddSingleton<MajorityStop>()
-        .AddSingleton<EarlySaves>()
         .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<StopStages>())
-        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<MajorityStop>())
-        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<EarlySaves>())
+        .AddSingleton<ISiloPart, MajorityStop>()
         .AddSingleton<ISiloPart, StopOrder>();
 
     public void Join(SiloLifecycle lifecycle)
     {
+        lifecycle.On(SiloSteps.Majorities, BeginFirstRoundAsync);
         lifecycle.On(SiloSteps.FirstRound, RunFirstRoundAsync);
         lifecycle.On(SiloSteps.SecondRound, RunSecondRoundAsync);
         lifecycle.On(SiloSteps.TurnToLeave, timeout => PassAsync(StopPhase.TurnToLeave, timeout));
@@ -56,15 +54,26 @@ internal sealed partial class StopOrder(
 
     private bool IsOrderly(CancellationToken timeout) => silo.CurrentStatus != SiloStatus.Dead && !timeout.IsCancellationRequested;
 
+    /// <summary>The application has drained by now. Its grains do not wait for the hand-over, which may last until a kill.</summary>
+    private Task BeginFirstRoundAsync(CancellationToken timeout)
+    {
+        if (IsOrderly(timeout))
+        {
+            _firstRound = grains.DeactivateAsync(HasProviders ? grains.Activated : [], timeout);
+            _firstRound.Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
     private async Task RunFirstRoundAsync(CancellationToken timeout)
     {
         _began = HostClock.Time.GetTimestamp();
         clients.GiveUpWithoutMajorityAsync().Ignore();
-        await earlySaves.FinishAsync(timeout);
         _wasLate = timeout.IsCancellationRequested && silo.CurrentStatus != SiloStatus.Dead;
         if (IsOrderly(timeout))
         {
-            await PassAsync(StopPhase.FirstRound, timeout, grains.DeactivateAsync(HasProviders ? grains.Activated : [], timeout));
+            await PassAsync(StopPhase.FirstRound, timeout, _firstRound);
             await PassAsync(StopPhase.OthersFirstRound, timeout);
             await PassAsync(StopPhase.TurnToShutDown, timeout);
         }
@@ -76,12 +85,12 @@ internal sealed partial class StopOrder(
         {
             await PassAsync(StopPhase.OwnStatus, timeout);
             await PassAsync(StopPhase.SecondRound, timeout, DeactivateRestAsync(timeout));
-            unsaved.Log([.. grains.CutShort, .. timeout.IsCancellationRequested ? grains.Unfinished : []]);
+            unsaved.Log(timeout.IsCancellationRequested ? grains.Unfinished : []);
             await PassAsync(StopPhase.OthersSecondRound, timeout);
         }
         else if (_wasLate)
         {
-            unsaved.Log([.. grains.CutShort, .. grains.Unfinished]);
+            unsaved.Log(grains.Unfinished);
         }
 
         stages.Reach(StopStage.NodesStop);
