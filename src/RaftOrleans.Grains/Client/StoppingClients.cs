@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace RaftOrleans.Grains;
 
 /// <summary>Ends the calls of a stopping silo to groups without a majority, which would each wait for their whole timeout.</summary>
-internal sealed class StoppingClients(SiloNodes nodes, StopStages stages, [Clock] TimeProvider time) : IDisposable
+/// <remarks>It begins with the application's stop, because a request in such a call would use up the time in which grains can save.</remarks>
+internal sealed class StoppingClients(SiloNodes nodes, StopStages stages, [Clock] TimeProvider time) : ISiloPart, IDisposable
 {
     private const string Reason = "did not answer before this silo stopped";
 
@@ -12,28 +13,41 @@ internal sealed class StoppingClients(SiloNodes nodes, StopStages stages, [Clock
 
     private readonly ConcurrentQueue<GroupClient> _clients = new();
     private readonly TimeLimit _creation = new(Timeout.InfiniteTimeSpan, time, CancellationToken.None);
-    private volatile bool _isStopping;
+    private volatile bool _hasDrained;
 
     /// <summary>Ends the wait for a group that does not exist yet.</summary>
     public CancellationToken Token => _creation.Token;
 
+    public void Join(SiloLifecycle lifecycle)
+    {
+        lifecycle.On(SiloSteps.Work, () => GiveUpWithoutMajorityAsync().Ignore());
+        lifecycle.On(SiloSteps.FirstRound, EndDrain);
+    }
+
     public void Watch(GroupClient client)
     {
         _clients.Enqueue(client);
-        if (_isStopping)
+        if (stages.Begun.IsCompleted)
         {
             RestartSilence(client);
         }
     }
 
-    /// <summary>Runs until the nodes stop. Until then, a group with a majority is only slow, and its silence does not count.</summary>
-    public async Task GiveUpWithoutMajorityAsync()
+    public void Dispose() => _creation.Dispose();
+
+    private void EndDrain()
     {
-        _isStopping = true;
+        _hasDrained = true;
         _creation.Restart(Silence);
+    }
+
+    /// <summary>Runs until the nodes stop. Until then, a group with a majority is only slow, and its silence does not count.</summary>
+    private async Task GiveUpWithoutMajorityAsync()
+    {
+        await stages.Begun.ConfigureAwait(false);
         for (bool isFirst = true; isFirst || stages.Current < StopStage.NodesStop; isFirst = false)
         {
-            foreach (GroupClient client in _clients.Where(client => isFirst || nodes.FindAny(client.Name) is { SeesMajority: true }))
+            foreach (GroupClient client in _clients.Where(client => isFirst || MayHaveMajority(client)))
             {
                 RestartSilence(client);
             }
@@ -48,7 +62,8 @@ internal sealed class StoppingClients(SiloNodes nodes, StopStages stages, [Clock
         }
     }
 
-    public void Dispose() => _creation.Dispose();
+    /// <summary>While the application drains, only a node on this silo is proof enough to fail its requests.</summary>
+    private bool MayHaveMajority(GroupClient client) => nodes.FindAny(client.Name)?.SeesMajority ?? !_hasDrained;
 
     /// <summary>A silo without a node of the group cannot see its majority, and allows more time instead.</summary>
     private void RestartSilence(GroupClient client) =>

@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-/// <summary>Other parts of the application use the time of a stop. All groups need the second of the two silos.</summary>
+/// <summary>Other parts of the application use the time of a stop.</summary>
 [Tier(Tier.Gate)]
 [SuppressMessage("Design", "CA1001", Justification = "The test framework calls DisposeAsync.")]
 public sealed class SlowStopTests : IAsyncLifetime
@@ -13,8 +13,8 @@ public sealed class SlowStopTests : IAsyncLifetime
     /// <summary>Those of the storage, the reminders and the counter.</summary>
     private const int Groups = 3;
 
-    private readonly DiarySilos _silos = new(founders: 1);
     private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private DiarySilos _silos = new(founders: 1);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -67,6 +67,30 @@ public sealed class SlowStopTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_call_without_a_majority_gives_up_while_the_application_drains_and_succeeds_once_the_majority_is_back()
+    {
+        await _silos.DisposeAsync();
+        _silos = new DiarySilos(founders: 3);
+        _silos.Application = builder => builder.Services
+            .Configure<HostOptions>(static host => host.ShutdownTimeout = Timeout.InfiniteTimeSpan)
+            .AddHostedService(services => new SlowService(_ => IsFirst(services) ? _released.Task : Task.CompletedTask));
+        await _silos.StartAsync(0, 1, 2);
+        await _silos.UntilGroupsExistAsync();
+        await _silos.UntilAsync(static report => report is { MayStopSilo: true, Repairs: [] }, "each group has a node on each silo");
+        IRaftCounter counter = _silos[0].Services.GetRequiredKeyedService<IRaftCounter>(Diaries.Counter);
+        await counter.AddAsync(1);
+        _silos.Kill([1, 2]);
+        await _silos.ProcessOf(1)!.Ended;
+
+        _silos.ProcessOf(0)!.Stop();
+        TimeoutException late = await Assert.ThrowsAsync<TimeoutException>(() => counter.ReadAsync());
+        await _silos.StartAsync(1);
+        await _silos.UntilAsync(async () => await Record.ExceptionAsync(() => counter.ReadAsync()) is null, "the group answers again");
+
+        Assert.Contains("did not answer before this silo stopped", late.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Grains_save_while_the_silo_waits_for_its_hand_over()
     {
         _silos.Application = builder => builder.Services.AddSingleton<ISiloPart>(new SlowHandover(_released.Task));
@@ -94,7 +118,7 @@ public sealed class SlowStopTests : IAsyncLifetime
         Assert.Matches("Error: The host's ShutdownTimeout .* may not be saved: diary/lost", log);
     }
 
-    /// <summary>Three silos share all groups, and the third stops.</summary>
+    /// <summary>Three silos share all groups, and the third stops. All groups need the second then.</summary>
     private async Task StartAsync(Action<HostApplicationBuilder> second)
     {
         await _silos.StartAsync(0);
@@ -107,6 +131,8 @@ public sealed class SlowStopTests : IAsyncLifetime
             "each group has a node on each silo");
         await _silos.StopAsync(2);
     }
+
+    private static bool IsFirst(IServiceProvider silo) => silo.GetRequiredService<ILocalSiloDetails>().Name == "silo-0";
 
     private static bool HasHandedOver(ClusterView view) => view.Groups.All(static group =>
         group.IsSettled && group.IsMajority(group.Members.Where(static member => member is { Silo: "silo-0", Runs: true })));

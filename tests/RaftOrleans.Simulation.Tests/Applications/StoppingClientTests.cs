@@ -6,7 +6,7 @@ namespace RaftOrleans.Simulation.Tests;
 public sealed class StoppingClientTests
 {
     [Fact]
-    public void A_process_that_stops_is_served_as_long_as_its_group_answers_and_gives_up_soon_after()
+    public void A_process_that_stops_is_served_as_long_as_its_group_answers_and_gives_up_until_it_is_resumed()
     {
         Stopping workload = new();
 
@@ -41,6 +41,10 @@ public sealed class StoppingClientTests
             TimeoutException late = await Assert.ThrowsAsync<TimeoutException>(() => documents.PutAsync("state", DocumentCommand.AnyVersion, default));
             Assert.Contains("has gone", late.Message, StringComparison.Ordinal);
             GaveUpAfter = world.Now - cut;
+
+            world.Processes[0].Loss = 0;
+            documents.Client.StopWhenSilent(TimeSpan.FromSeconds(3), "has gone");
+            Assert.True((await documents.PutAsync("state", DocumentCommand.AnyVersion, default)).IsDone);
         }
     }
 }

@@ -6,12 +6,14 @@ internal sealed partial class GroupClient
     private (TimeSpan Since, TimeSpan Silence, string Reason)? _stopping;
 
     /// <summary>From now on, calls <see cref="Stop"/> when calls have waited for a time in which the group has served none.</summary>
+    /// <remarks>Each call begins that time anew, and resumes a client that has stopped.</remarks>
     /// <param name="silence">The time; a group that is known to be slow gets more.</param>
     public void StopWhenSilent(TimeSpan silence, string reason)
     {
         lock (_lock)
         {
             _stopping = (Now, silence, reason);
+            _stopReason = null;
         }
     }
 

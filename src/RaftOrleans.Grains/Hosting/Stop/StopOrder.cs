@@ -11,7 +11,6 @@ internal sealed partial class StopOrder(
     ApplicationGrains grains,
     StopStages stages,
     StoppingSilos others,
-    StoppingClients clients,
     UnsavedGrains unsaved,
     ISiloStatusOracle silo,
     IEnumerable<RequiredMachine> machines,
@@ -41,6 +40,7 @@ internal sealed partial class StopOrder(
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<StopStages>())
+        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<StoppingClients>())
         .AddSingleton<ISiloPart, MajorityStop>()
         .AddSingleton<ISiloPart, StopOrder>();
 
@@ -69,7 +69,6 @@ internal sealed partial class StopOrder(
     private async Task RunFirstRoundAsync(CancellationToken timeout)
     {
         _began = HostClock.Time.GetTimestamp();
-        clients.GiveUpWithoutMajorityAsync().Ignore();
         _wasLate = timeout.IsCancellationRequested && silo.CurrentStatus != SiloStatus.Dead;
         if (IsOrderly(timeout))
         {
