@@ -66,7 +66,7 @@ internal sealed class BackupGrain(
 
     public Task Add(int build) => Noted(Silo.AddAsync(build));
 
-    public Task Seed(int build, RestoreMark? mark) => Noted(Silo.SeedAsync(build, mark));
+    public Task Seed(int build, RestoreMark mark) => Noted(Silo.SeedAsync(build, mark));
 
     public Task<StateWeight> Weigh(int build) => Noted(Silo.WeighAsync(build));
 

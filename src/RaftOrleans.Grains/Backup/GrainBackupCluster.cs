@@ -4,20 +4,10 @@ namespace RaftOrleans.Grains;
 internal sealed class GrainBackupCluster(IGrainFactory grains, TimeProvider time, CancellationToken cancellationToken) : IBackupCluster
 {
     private readonly string _job = Guid.NewGuid().ToString("N");
-    private int _version;
 
-    private ISurveyGrain Survey => grains.GetGrain<ISurveyGrain>(0);
+    public Task<BackupSite> DescribeAsync() => CallAsync(grains.GetGrain<ISurveyGrain>(0).DescribeForBackup(), "the cluster");
 
-    public Task<ClusterReport> GetReportAsync() => CallAsync(Survey.GetReport(), "the cluster");
-
-    public async Task<BackupSite> DescribeAsync()
-    {
-        BackupSite site = await CallAsync(Survey.DescribeForBackup(), "the cluster");
-        _version = site.Version;
-        return site;
-    }
-
-    public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken) { Version = _version };
+    public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken);
 
     public Task<GroupStanding?> FindAsync(string group) => CallAsync(grains.GetControl(group).GetStanding(), $"group '{group}'");
 

@@ -35,7 +35,7 @@ internal sealed class RaftBackup(IGrainFactory grains, [Clock] TimeProvider time
         new(new GrainBackupCluster(grains, time, cancellationToken), Guid.NewGuid(), time, BackupRules.Correct, cancellationToken) { Progress = new(Progress) };
 
     private Task<BackupInfo> SaveAsync(Stream output, Action? restart, CancellationToken cancellationToken) => Task.Run(
-        () => new BackupJob(new GrainBackupCluster(grains, time, cancellationToken), time, BackupRules.Correct, cancellationToken) { Progress = new(Progress) }
+        () => new BackupJob(new GrainBackupCluster(grains, time, cancellationToken), time, cancellationToken) { Progress = new(Progress) }
             .SaveAsync(Guid.NewGuid(), output, restart),
         cancellationToken);
 }

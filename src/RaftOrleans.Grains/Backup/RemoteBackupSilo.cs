@@ -3,14 +3,8 @@ namespace RaftOrleans.Grains;
 /// <summary>Calls the <see cref="BackupGrain"/> of a silo.</summary>
 internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, string job, TimeProvider time, CancellationToken cancellationToken) : IBackupSilo
 {
-    /// <summary>How long a long call may take on a silo that cannot say whether it still works.</summary>
-    private static readonly TimeSpan BlindTimeout = TimeSpan.FromMinutes(10);
-
     private readonly IBackupGrain _grain = grains.GetGrain<IBackupGrain>($"{address}/{job}");
     private readonly string _whom = $"the silo at {address}";
-
-    /// <inheritdoc cref="BackupSite.Version"/>
-    public int Version { get; init; }
 
     public Task<CutResult> CutAsync(CutRequest request) => AwaitAsync(_grain.Cut(request));
 
@@ -32,7 +26,7 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
 
     public Task AddAsync(int build) => AwaitLongAsync(AwaitAsync(_grain.Add(build)));
 
-    public Task SeedAsync(int build, RestoreMark? mark) => AwaitLongAsync(AwaitAsync(_grain.Seed(build, mark)));
+    public Task SeedAsync(int build, RestoreMark mark) => AwaitLongAsync(AwaitAsync(_grain.Seed(build, mark)));
 
     public Task<StateWeight> WeighAsync(int build) => AwaitLongAsync(AwaitAsync(_grain.Weigh(build)));
 
@@ -53,20 +47,5 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
         return await call;
     }
 
-    private Task AwaitLongAsync(Task call)
-    {
-        long began = time.GetTimestamp();
-        return LongCall.AwaitAsync(call, IsWorkingAsync, _whom, time);
-
-        async Task<bool> IsWorkingAsync()
-        {
-            if (Version >= ClusterVersions.Engines)
-            {
-                return await AwaitAsync(_grain.IsWorking());
-            }
-
-            await KeepAsync();
-            return time.GetElapsedTime(began) < BlindTimeout;
-        }
-    }
+    private Task AwaitLongAsync(Task call) => LongCall.AwaitAsync(call, () => AwaitAsync(_grain.IsWorking()), _whom, time);
 }

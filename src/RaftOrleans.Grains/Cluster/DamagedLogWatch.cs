@@ -9,7 +9,6 @@ internal sealed partial class DamagedLogWatch(
     FileDisks disks,
     ClusterWatch cluster,
     SiloPosts posts,
-    SiloGate gate,
     ILogger<DamagedLogWatch> logger,
     [Clock] TimeProvider time,
     FoundingGroup? founders = null)
@@ -149,7 +148,7 @@ internal sealed partial class DamagedLogWatch(
         }
 
         _seenAlive.Add((name, copy.Life));
-        return gate.Gate.Active >= ClusterVersions.Lives && view.Find(name) is { IsHeldByMajority: true } group
+        return view.Find(name) is { IsHeldByMajority: true } group
             && group.Members.FirstOrDefault(member => member.Id == group.Leader)?.Silo is { } silo && posts.Find(silo) is { } post
             ? (Cover?)await post.Covers(GrainKeys.Of(name, group.Leader), copy.Life, copy.Last.Index, copy.Last.Term, copy.Fingerprint)
             : null;

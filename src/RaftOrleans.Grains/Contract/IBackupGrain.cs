@@ -28,7 +28,7 @@ internal interface IBackupGrain : IGrainWithStringKey
     [Alias("Keep")]
     Task Keep();
 
-    /// <summary>Like <see cref="Keep"/>, and says whether a long call runs. Silos know it from <see cref="ClusterVersions.Engines"/> on.</summary>
+    /// <summary>Like <see cref="Keep"/>, and says whether a long call runs.</summary>
     [Alias("IsWorking")]
     Task<bool> IsWorking();
 
@@ -44,7 +44,7 @@ internal interface IBackupGrain : IGrainWithStringKey
 
     [ResponseTimeout(StateTimeout)]
     [Alias("Seed")]
-    Task Seed(int build, RestoreMark? mark);
+    Task Seed(int build, RestoreMark mark);
 
     [ResponseTimeout(StateTimeout)]
     [Alias("Weigh")]

@@ -68,36 +68,19 @@ internal interface IControlGrain : IGrainWithStringKey
     Task<GroupStatus> GetStatus();
 
     /// <inheritdoc cref="IFaultGroup.InjectAsync"/>
-    /// <remarks>The methods for single faults serve earlier releases; see <see cref="NodePlaces.TakesFaultOrders"/>.</remarks>
     [ResponseTimeout(LongTimeout.Text)]
     [Alias("Inject")]
     Task<FaultOrder> Inject(FaultOrder order);
 
-    /// <summary>Holds, steps or resumes the group, from <see cref="ClusterVersions.Experiments"/> on.</summary>
+    /// <summary>Holds, steps or resumes the group.</summary>
     [Alias("Steer")]
     Task<HoldState> Steer(HoldOrder order);
-
-    [Alias("Crash")]
-    Task Crash(NodeId node);
-
-    [Alias("Restart")]
-    Task Restart(NodeId node);
-
-    [Alias("Pause")]
-    Task Pause(NodeId node);
-
-    [Alias("Resume")]
-    Task Resume(NodeId node);
 
     /// <summary>Starts one more node, with an empty disk.</summary>
     [Alias("AddNode")]
     Task<NodeId> AddNode();
 
-    [ResponseTimeout(LongTimeout.Text)]
-    [Alias("Wipe")]
-    Task<NodeId> Wipe(NodeId node);
-
-    /// <summary>The same as a repair: the next incarnation starts and becomes a member. A silo allows this also if it refuses faults.</summary>
+    /// <summary>Wipes a node as a repair: the next incarnation starts and becomes a member. A silo allows this also if it refuses faults.</summary>
     [ResponseTimeout(LongTimeout.Text)]
     [Alias("WipeToReplace")]
     Task<NodeId> WipeToReplace(NodeId node);
@@ -134,38 +117,6 @@ internal interface IControlGrain : IGrainWithStringKey
     [AlwaysInterleave]
     [Alias("GetNetwork")]
     Task<NetworkStatus> GetNetwork();
-
-    [Alias("Partition")]
-    Task Partition(IReadOnlyList<IReadOnlyList<NodeId>> sides);
-
-    /// <param name="around">The node that it is arranged around, or none for the leader.</param>
-    [Alias("PartitionInShape")]
-    Task<NodeId> PartitionInShape(PartitionShape shape, NodeId around);
-
-    [Alias("Clog")]
-    Task Clog(NodeId from, NodeId to, bool oneWay, bool isRelease);
-
-    [Alias("Slow")]
-    Task Slow(NodeId node, TimeSpan step);
-
-    /// <param name="to">None for all other nodes. Earlier programs answer that with <see cref="LabFailure.NotFound"/>, so it needs no new version.</param>
-    [Alias("Cut")]
-    Task Cut(NodeId from, NodeId to, bool oneWay);
-
-    [Alias("Mend")]
-    Task Mend(NodeId from, NodeId to, bool oneWay);
-
-    [Alias("SetLink")]
-    Task SetLink(NodeId from, NodeId to, LinkFaults faults, bool oneWay);
-
-    [Alias("SetDisk")]
-    Task SetDisk(NodeId node, DiskFaults faults);
-
-    [Alias("SetClock")]
-    Task SetClock(NodeId node, ClockFaults faults);
-
-    [Alias("Heal")]
-    Task Heal();
 }
 
 /// <summary>All that an activation of a node must know.</summary>
@@ -194,7 +145,7 @@ internal sealed record NodeConfiguration(
 [Alias("RaftOrleans.NodePlaces")]
 internal sealed record NodePlaces([property: Id(0)] string?[] Homes, [property: Id(1)] int[] Vacant)
 {
-    /// <summary>False from the control of an earlier release, which has no <see cref="IControlGrain.Inject"/>.</summary>
+    /// <summary>Clients of 0.6.0 call <see cref="IControlGrain.Inject"/> only if this is true.</summary>
     [Id(2)]
     public bool TakesFaultOrders { get; init; }
 }

@@ -41,7 +41,7 @@ internal interface ISurveyGrain : IGrainWithIntegerKey
     [Alias("DescribeForBackup")]
     Task<BackupSite> DescribeForBackup();
 
-    /// <summary>The limits of all silos that answer. Silos before <see cref="ClusterVersions.Limits"/> do not know this call.</summary>
+    /// <summary>The limits of all silos that answer.</summary>
     [AlwaysInterleave]
     [Alias("GetLimits")]
     Task<StateLimit[]> GetLimits();

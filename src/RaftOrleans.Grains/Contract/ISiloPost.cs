@@ -51,7 +51,7 @@ internal interface ISiloPost : IGrainService
     [Alias("RetireNode")]
     Task RetireNode(string group, NodeId node);
 
-    /// <summary>Compares a <see cref="CopyMark"/> with the log of a leader, from <see cref="ClusterVersions.Lives"/> on.</summary>
+    /// <summary>Compares a <see cref="CopyMark"/> with the log of a leader.</summary>
     /// <returns>A <see cref="Cover"/>; null if the node cannot compare it yet.</returns>
     [Alias("Covers")]
     Task<int?> Covers(string node, long life, long index, long term, long? fingerprint);

@@ -52,27 +52,11 @@ internal sealed partial class ControlGrain
             case ProcessFault process:
                 process.Check(State.StatusOf(process.Node, _clock.Now).Health);
                 break;
-            case LinkFault { Link.Messages: not MessageTypes.All }:
-                RequireExperiments("a fault for some messages");
-                break;
             case MachineFault.Disk { Faults.Unsynced: not UnsyncedLoss.Drawn }:
                 throw new LabException(
                     LabFailure.Unsupported,
                     "the Orleans world writes each change atomically, so you cannot choose what a crash leaves of it; "
                     + "use the simulated world");
-        }
-    }
-
-    /// <summary>A node of an earlier release would ignore the new parts of a plan.</summary>
-    private void RequireExperiments(string what) => RequireVersion(ClusterVersions.Experiments, what);
-
-    private void RequireVersion(int version, string what)
-    {
-        if (ServiceProvider.GetRequiredService<SiloGate>().Gate.Active < version)
-        {
-            throw new LabException(
-                LabFailure.Unsupported,
-                $"{what} needs version {version} of the cluster; upgrade all silos, and run `raft upgrade finish`");
         }
     }
 

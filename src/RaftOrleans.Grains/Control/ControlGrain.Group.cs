@@ -64,7 +64,6 @@ internal sealed partial class ControlGrain
         if (specification.Options.Variant is { } variant)
         {
             ServiceProvider.GetRequiredService<FaultGate>().Require($"run the variant '{variant}'");
-            RequireVersion(ClusterVersions.Marks, "a variant");
             specification = specification with { QuorumsMark = MarkOf(variant) };
         }
 

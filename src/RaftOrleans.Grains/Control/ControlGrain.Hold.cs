@@ -12,7 +12,6 @@ internal sealed partial class ControlGrain
     public async Task<HoldState> Steer(HoldOrder order)
     {
         CheckExists();
-        RequireExperiments("a hold");
         await PrepareAsync(order);
         GroupStepper stepper = _stepper ??= new GroupStepper(_clock, _nodes, () => Plan, judge: null);
         int known = stepper.Judge?.Violations.Count ?? 0;
@@ -82,7 +81,6 @@ internal sealed partial class ControlGrain
     private async Task CreateHeldAsync(GroupSpecification specification)
     {
         ServiceProvider.GetRequiredService<FaultGate>().Require("hold a group");
-        RequireExperiments("an exact run");
         if (State.Group is null)
         {
             bool isPlain = specification is { BrokenRule: null, Logs: null };

@@ -3,13 +3,13 @@ using System.Collections.Concurrent;
 namespace RaftOrleans.Grains;
 
 /// <summary>Tends the <see cref="ClearedStates"/> of all grain storages of this silo.</summary>
-internal sealed class ClearedStatesWatch(SiloGate gate, [Clock] TimeProvider time) : SiloWorker(time)
+internal sealed class ClearedStatesWatch([Clock] TimeProvider time) : SiloWorker(time)
 {
     private readonly ConcurrentDictionary<ClearedStates, Task> _tending = new();
 
     public ClearedStates Add(DocumentClient group)
     {
-        ClearedStates states = new(group, () => gate.Gate.Active >= ClusterVersions.Limits, QuotaDuties.Standard);
+        ClearedStates states = new(group, QuotaDuties.Standard);
         _tending[states] = Task.CompletedTask;
         return states;
     }

@@ -33,7 +33,6 @@ internal sealed partial class SiloLeases : ISiloPart, IDisposable
         Unlisted = ActivatorUtilities.CreateInstance<UnlistedSilos>(services, _time);
         ClusterMetrics? metrics = services.GetService<ClusterMetrics>();
         ClusterMembershipOptions probes = services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;
-        VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
         Directory = new LeasedDirectory(
             client => GroupClients.ForProvider(services, group, client),
             Silos,
@@ -45,7 +44,6 @@ internal sealed partial class SiloLeases : ISiloPart, IDisposable
                 LostAfter = probes.ProbeTimeout * probes.NumMissedProbesLimit,
                 Client = options.Client,
                 Ended = ReportEnd,
-                MayIdle = () => gate.Active >= ClusterVersions.Conventions,
             });
 
         void ReportEnd(LeaseEnd reason, int activations)

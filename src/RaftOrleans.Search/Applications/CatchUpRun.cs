@@ -21,7 +21,7 @@ internal sealed class CatchUpRun(ApplicationWorld world)
         ApplicationPlan calm = OverloadWorkload.Calm(plan);
         return calm with
         {
-            Engines = plan.Engines! with { LogBytes = 1_000, Share = 1, GateOpensAt = TimeSpan.Zero, HasDamage = false },
+            Engines = plan.Engines! with { LogBytes = 1_000, Share = 1, HasDamage = false },
             Nodes = calm.Nodes with { Options = calm.Nodes.Options with { SnapshotChunkBytes = 64, SnapshotTrailing = 0 } },
         };
     }

@@ -30,7 +30,7 @@ internal sealed class ClearedStatesRun(ApplicationWorld world)
     }
 
     private ClearedStates Open(SimulatedProcess process) =>
-        new(new DocumentClient(world.NewClient(process), Quota), static () => true, world.Duties(QuotaDuties.Standard))
+        new(new DocumentClient(world.NewClient(process), Quota), world.Duties(QuotaDuties.Standard))
         {
             Grace = TimeSpan.Zero,
             UrgentGrace = TimeSpan.Zero,

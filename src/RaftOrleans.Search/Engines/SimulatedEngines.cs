@@ -3,8 +3,7 @@ namespace RaftOrleans.Simulation;
 /// <summary>The part of a plan for runs whose silos can keep documents in stores. The limits are so small that short runs reach them.</summary>
 /// <param name="LogBytes">See <see cref="IStateHome.LogBytes"/>.</param>
 /// <param name="Share">How likely a process chooses the engine instead of the memory.</param>
-/// <param name="GateOpensAt">When the version of the cluster allows stores.</param>
-internal sealed record EnginePlan(long LogBytes, double Share, TimeSpan GateOpensAt, TimeSpan SweepInterval)
+internal sealed record EnginePlan(long LogBytes, double Share, TimeSpan SweepInterval)
 {
     /// <summary>Whether a store of a group without silos is damaged.</summary>
     public bool HasDamage { get; init; }
@@ -23,7 +22,6 @@ internal sealed record EnginePlan(long LogBytes, double Share, TimeSpan GateOpen
         EnginePlan engines = new(
             scale * Pick(150, 400, 400, 1_500),
             Pick(5, 5, 8, 10) / 10.0,
-            random.Chance(0.3) ? nodes.FaultTime * random.NextDouble() : TimeSpan.Zero,
             TimeSpan.FromMilliseconds(Pick(100, 300, 1_000)))
         {
             HasDamage = random.Chance(0.4) && nodes.Nodes >= 3,

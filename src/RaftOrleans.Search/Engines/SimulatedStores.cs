@@ -15,7 +15,6 @@ internal sealed class SimulatedStores : IStoreDirectory
     private readonly ApplicationWorld _run;
     private readonly EnginePlan _plan;
     private readonly DeterministicRandom _random;
-    private readonly TimeSpan _gateOpensAt;
     private readonly List<StateHome> _scratch = [];
     private StateStores? _stores;
     private bool _usesEngine;
@@ -24,7 +23,7 @@ internal sealed class SimulatedStores : IStoreDirectory
     public SimulatedStores(ApplicationWorld run, EnginePlan plan, DeterministicRandom random)
     {
         (_run, _plan, _random, Duties) = (run, plan, random, run.Duties(StorageDuties.Standard));
-        (_usesEngine, _gateOpensAt) = (random.Chance(plan.Share), plan.GateOpensAt * (1 + (0.2 * random.NextDouble())));
+        _usesEngine = random.Chance(plan.Share);
         Engine = new SimulatedEngine(random, Duties)
         {
             Crashed = () => run.World.After(TimeSpan.Zero, () => Restart()),
@@ -150,7 +149,7 @@ internal sealed class SimulatedStores : IStoreDirectory
             _run.World.After(TimeSpan.FromMilliseconds(100), () => Engine.StepsLeft = null);
         }
 
-        _stores = new StateStores(_ => Engine) { FixedLogBytes = _plan.LogBytes, IsAllowed = _usesEngine ? () => _run.Now >= _gateOpensAt : null };
+        _stores = new StateStores(_ => Engine) { FixedLogBytes = _plan.LogBytes, IsInUse = _usesEngine };
         Watch(_stores);
     }
 

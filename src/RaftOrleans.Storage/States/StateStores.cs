@@ -19,11 +19,8 @@ internal sealed class StateStores(Func<long, IStateEngine> load) : IDisposable
     /// <summary>For the engine. The entries that wait for snapshots take a part of this again; see <see cref="LogBytes"/>.</summary>
     public long MemoryBytes { get; set; } = MinMemoryBytes;
 
-    /// <summary>Says whether the cluster allows stores; null if the silo has chosen the memory engine.</summary>
-    public Func<bool>? IsAllowed { get; set; }
-
-    /// <summary>Whether the documents of nodes go to the disk now.</summary>
-    public bool IsInUse => IsAllowed?.Invoke() == true;
+    /// <summary>Whether the documents of nodes go to the disk; false if the silo has chosen the memory engine.</summary>
+    public bool IsInUse { get; set; }
 
     /// <summary>Says why no file must be written any more, or returns null.</summary>
     public Func<string?>? FindRefusal { get; init; }

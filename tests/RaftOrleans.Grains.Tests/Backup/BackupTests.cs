@@ -242,20 +242,6 @@ public sealed class BackupTests
         Assert.Contains("none.backup' cannot be restored", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_cluster_that_has_not_finished_its_upgrade_saves_no_backup()
-    {
-        await using BackedUpCluster cluster = new(1)
-        {
-            AddSum = static services =>
-                services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(ClusterVersions.First, ClusterVersions.First)),
-        };
-        await cluster.StartAsync(0, []);
-
-        Assert.EndsWith("run: raft upgrade finish",
-            (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.SaveAsync(cluster.PathOf("a.backup")))).Message, StringComparison.Ordinal);
-    }
-
     private static Task<LabException> RefusalAsync(BackedUpCluster cluster, Stream backup, RestoreOptions options) =>
         Assert.ThrowsAsync<LabException>(() => cluster.Backups.RestoreFromStreamAsync(backup, options));
 

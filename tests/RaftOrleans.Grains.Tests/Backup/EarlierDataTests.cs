@@ -189,10 +189,9 @@ public sealed class EarlierDataTests
         await cluster.WriteAsync(5);
         IControlGrain control = cluster.Any.Get<IGrainFactory>().GetControl("sum");
         NodeId[] nodes = [.. Enumerable.Range(1, 3).Select(NodeId.Of)];
-        foreach (Func<NodeId, Task> fault in (Func<NodeId, Task>[])[control.Crash, control.Wipe, control.Restart])
-        {
-            await Task.WhenAll(nodes.Select(fault));
-        }
+        await Task.WhenAll(nodes.Select(node => control.Inject(new FaultOrder([new ProcessFault.Crash(node)]))));
+        await Task.WhenAll(nodes.Select(node => control.Inject(new FaultOrder([new ProcessFault.Wipe(node)]))));
+        await Task.WhenAll(nodes.Select(node => control.Inject(new FaultOrder([new ProcessFault.Restart(node)]))));
 
         Assert.False(await control.Wake());
         Assert.Equal(3, EarlierDisksIn(cluster, 0));
@@ -216,8 +215,6 @@ public sealed class EarlierDataTests
 
     private sealed class EndingCaller(IBackupCluster calls, string? lastGroup) : IBackupCluster
     {
-        public Task<ClusterReport> GetReportAsync() => calls.GetReportAsync();
-
         public Task<BackupSite> DescribeAsync() => calls.DescribeAsync();
 
         public IBackupSilo Silo(string address) => calls.Silo(address);

@@ -75,7 +75,7 @@ public sealed class RestoreAdviceTests
         await old.Backups.SaveAsync(old.PathOf("saved"));
         await old.StopAsync();
         await using BackedUpCluster cluster = new(1);
-        cluster.Application = static host => host.Services.PostConfigure<RaftGrainsOptions>(static silo => silo.Versions = new(1, 1));
+        cluster.Application = static host => host.Services.PostConfigure<RaftGrainsOptions>(static silo => silo.Versions = new(9, 9));
         await cluster.StartAsync();
 
         await RequireHintAsync(cluster.Backups.RestoreAsync(old.PathOf("saved")), "Upgrade all silos, and run: raft upgrade finish");

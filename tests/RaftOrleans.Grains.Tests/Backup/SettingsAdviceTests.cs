@@ -17,7 +17,7 @@ public sealed class SettingsAdviceTests
         await cluster.RefusesAsync("Mount the volumes with the data, and check Raft:Data", noFounding, ("Raft:Data", cluster.PathOf("x")));
         await cluster.ServeAsync(noFounding);
 
-        cluster.Application = static host => host.Services.PostConfigure<RaftGrainsOptions>(static old => old.Versions = new(1, 2));
+        cluster.Application = static host => host.Services.PostConfigure<RaftGrainsOptions>(static old => old.Versions = new(1, 9));
         await cluster.RefusesAsync("Start the newer program");
         cluster.Application = null;
         await cluster.ServeAsync();

@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Cluster;
 [Tier(Tier.Gate)]
 public sealed class UpgradeTests
 {
-    private static readonly VersionRange Old = new(1, 1), New = new(1, 2), Later = new(3, 3);
+    private static readonly VersionRange Old = new(9, 9), New = new(9, 10), Later = new(11, 11);
 
     [Fact]
     public async Task The_old_program_can_come_back_until_the_version_has_risen()
@@ -19,17 +19,34 @@ public sealed class UpgradeTests
         await RestartAsync(application, Old, 2);
 
         LabException early = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.FinishUpgradeAsync()));
-        Assert.StartsWith("the cluster stays at version 1: ", early.Message, StringComparison.Ordinal);
-        await application.UntilAsync(static report => report is { ActiveVersion: 1, Upgrade: "version 2 waits: silo 'silo-2' has the old program" }, "it says why");
+        Assert.StartsWith("the cluster stays at version 9: ", early.Message, StringComparison.Ordinal);
+        await application.UntilAsync(static report => report is { ActiveVersion: 9, Upgrade: "version 10 waits: silo 'silo-2' has the old program" }, "it says why");
 
         await RestartAsync(application, New, 2);
-        await application.UntilAsync(async () => await TryFinishAsync(application.Cluster) == 2, "the version rises");
+        await application.UntilAsync(async () => await TryFinishAsync(application.Cluster) == 10, "the version rises");
         await application.StopAsync(2);
         Assert.Contains("it is too old", await RefusalAsync(application, Old, 2), StringComparison.Ordinal);
-        Assert.Contains("it is too old: the cluster has version 2", await RefusalAsync(application, Old, 3), StringComparison.Ordinal);
-        Assert.Contains("it is too new: the cluster has version 2", await RefusalAsync(application, Later, 4), StringComparison.Ordinal);
+        Assert.Contains("it is too old: the cluster has version 10", await RefusalAsync(application, Old, 3), StringComparison.Ordinal);
+        Assert.Contains("it is too new: this program supports 11", await RefusalAsync(application, Later, 4), StringComparison.Ordinal);
 
         await RestartAsync(application, New, 2);
+        await application.WriteAsync(application[2]);
+    }
+
+    [Fact]
+    public async Task A_cluster_below_the_lowest_version_of_a_program_rises_to_it_after_a_stop_of_all_silos()
+    {
+        await using KeptApplication application = new() { Versions = Old };
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await application.WriteAsync(application[0]);
+        await application.StopAsync();
+
+        application.Versions = new VersionRange(10, 11);
+        await application.StartAsync(0, 1, 2);
+
+        await application.UntilHealthyAsync();
+        Assert.Equal(10, (await application.Cluster.GetReportAsync()).ActiveVersion);
         await application.WriteAsync(application[2]);
     }
 
@@ -48,7 +65,7 @@ public sealed class UpgradeTests
         await application.StartAsync(2, [("Raft:UpgradeAfter", "")]);
         await application.UntilHealthyAsync();
 
-        await application.Time.SkipUntilAsync(after / 3, async () => (await application.Cluster.GetReportAsync()).ActiveVersion == 2, "the version rises");
+        await application.Time.SkipUntilAsync(after / 3, async () => (await application.Cluster.GetReportAsync()).ActiveVersion == 10, "the version rises");
 
         Assert.InRange(application.Time.GetElapsedTime(upgraded), after, TimeSpan.MaxValue);
         await application.WriteAsync(application[0]);

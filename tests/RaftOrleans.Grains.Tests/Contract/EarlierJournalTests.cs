@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.Hosting;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Serialization;
 
@@ -17,7 +18,7 @@ public sealed class EarlierJournalTests
         await host.Get<IRaftCounter>().AddAsync(1);
         IEventFeedGrain feed = host.Get<IGrainFactory>().GetEventFeed("sold");
 
-        await host.Get<IGrainFactory>().GetControl("sold").Heal();
+        await host.Get<IGrainFactory>().GetControl("sold").Inject(new FaultOrder([new NetworkFault.Heal()]));
         await feed.Publish(new EventBatch([], """{ "Kind": 20, "Nodes": [], "Start": "99999.00:00:00", "Clock": { "Drift": 0.5 } }"""));
 
         JsonElement action = Assert.Single(JsonElement.Parse(await feed.ReadJournal()).GetProperty("Actions").EnumerateArray());

@@ -50,31 +50,6 @@ public sealed class FaultGateTests
         await host.StopAsync();
     }
 
-    [Fact]
-    [Tier(Tier.Gate)]
-    public async Task A_cluster_of_an_earlier_version_refuses_holds_and_filters_and_takes_other_faults()
-    {
-        HostApplicationBuilder builder = TestApplication.Lone();
-        builder.Configuration["Raft:AllowFaults"] = "true";
-        builder.AddRaftSilo();
-        builder.Services.AddRaftCounter("sold");
-        builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(1, ClusterVersions.Experiments - 1));
-        using IHost host = builder.Build();
-        await host.StartAsync();
-        await host.Get<IRaftCounter>().AddAsync(1);
-        await using OrleansLab lab = ActivatorUtilities.CreateInstance<OrleansLab>(host.Services);
-
-        foreach (Func<Task> experiment in ExperimentsOf(lab))
-        {
-            Assert.Contains("raft upgrade finish", (await Assert.ThrowsAsync<LabException>(experiment)).Message, StringComparison.Ordinal);
-        }
-
-        await lab.Group("sold").CutAsync(One, Two);
-        await lab.Group("sold").HealAsync();
-        Assert.Equal(2, await host.Get<IRaftCounter>().AddAsync(1));
-        await host.StopAsync();
-    }
-
     [Theory]
     [InlineData("silo", "Development", null, true)]
     [InlineData("silo", "Development", "false", false)]

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Storage;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
@@ -17,7 +16,7 @@ public sealed class ClearedStatesTests
     [Fact]
     public async Task Cleared_states_give_their_room_back_and_fence_only_older_activations()
     {
-        using IHost host = await StartAsync(VersionRange.Current);
+        using IHost host = await StartAsync();
         (GrainState<List<string>> unwritten, GrainState<List<string>> olderWithoutTag) = (await ReadAsync("unwritten"), await ReadAsync("taken"));
         GrainState<List<string>> cleared = await VisitAsync("cleared");
         GrainState<List<string>> olderWithTag = await VisitAsync("twice");
@@ -33,26 +32,6 @@ public sealed class ClearedStatesTests
         await WriteAsync("unwritten", unwritten);
         await WriteAsync("cleared", cleared);
         Assert.InRange(DocumentGrainStorage.VersionOf(cleared.ETag), before + 1, long.MaxValue);
-        await host.StopAsync();
-    }
-
-    [Fact]
-    public async Task A_cluster_of_an_earlier_version_gets_no_command_of_the_collection()
-    {
-        using IHost host = await StartAsync(new VersionRange(ClusterVersions.First, ClusterVersions.Backup));
-        await FillAsync();
-        ClearedStates states = host.Get<ClearedStatesWatch>().Add(new DocumentClient(GroupClients.Create(host.Services, Group)));
-        await states.ReadAsync(this, "s/t/any");
-
-        for (int look = 0; look < 10; look++)
-        {
-            _time.Skip(TimeSpan.FromSeconds(11));
-            await states.TendAsync(CancellationToken.None);
-        }
-
-        Assert.DoesNotContain(
-            await host.Get<SiloLab>().Lab.Group(Group).ReadLogAsync(Consensus.NodeId.Of(1), 1, 1_000),
-            static line => $"{line}".Contains("collect", StringComparison.Ordinal));
         await host.StopAsync();
     }
 
@@ -86,12 +65,12 @@ public sealed class ClearedStatesTests
         return state;
     }
 
-    private async Task<IHost> StartAsync(VersionRange versions)
+    private async Task<IHost> StartAsync()
     {
         HostApplicationBuilder builder = TestApplication.Lone();
         builder.AddRaftSilo();
         builder.UseOrleans(static silo => silo.AddRaftGrainStorageAsDefault(static storage => (storage.Groups, storage.Nodes, storage.QuotaBytes) = (1, 1, 65_536)));
-        _time.AddTo(builder.Services.PostConfigure<RaftGrainsOptions>(options => options.Versions = versions));
+        _time.AddTo(builder.Services);
         IHost host = builder.Build();
         await host.StartAsync();
         _storage = host.Services.GetRequiredKeyedService<IGrainStorage>("Default");

@@ -6,7 +6,6 @@ using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using RaftOrleans.Grains.Tests.Backup;
 using RaftOrleans.Grains.Tests.Cluster;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
@@ -295,29 +294,6 @@ public sealed class EngineTests
         await application.UntilAsync(async () => Array.TrueForAll(await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => TryGrowAsync())), static failure => failure is null), "states grow");
 
         Task<Exception?> TryGrowAsync() => Record.ExceptionAsync(() => storage.WriteStateAsync("new", GrainId.Create("new", $"{Guid.NewGuid()}"), new GrainState<string>("x")));
-    }
-
-    [Fact]
-    public async Task States_stay_in_memory_until_the_old_program_cannot_come_back_and_then_move_without_a_restart()
-    {
-        await using BackedUpCluster cluster = new(1, OnDisk);
-        cluster.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new VersionRange(1, ClusterVersions.Limits));
-        await (await cluster.StartAsync()).WriteAsync(1);
-        await cluster.StopAsync();
-        cluster.Application = null;
-        await cluster.StartAsync();
-        await cluster.UntilHealthyAsync();
-        await SnapshotAsync(cluster.Any);
-        Assert.Empty(StoresIn(cluster.DataOf(0)));
-        Assert.Contains(cluster.Logged, static line => line.Contains("stay in memory until the cluster has version 4", StringComparison.Ordinal));
-
-        await cluster.Cluster.FinishUpgradeAsync();
-        await cluster.WriteAsync(2);
-        await SnapshotAsync(cluster.Any);
-        await cluster.UntilAsync(() => StoresIn(cluster.DataOf(0)).Length > 0, "the states move");
-        await cluster.StopAsync();
-        await cluster.StartAsync();
-        Assert.Equal((2, "2"), await cluster.ValuesAsync());
     }
 
     [Theory]

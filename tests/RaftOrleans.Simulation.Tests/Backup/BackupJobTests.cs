@@ -66,9 +66,6 @@ public sealed class BackupJobTests : IDisposable
     }
 
     [Theory]
-    [InlineData(ClusterVersions.Backup, 1)]
-    [InlineData(ClusterVersions.Limits, 2)]
-    [InlineData(ClusterVersions.Conventions, 2)]
     [InlineData(ClusterVersions.Marks, 3)]
     [InlineData(ClusterVersions.WholeStates, 4)]
     public async Task A_backup_has_the_format_of_its_cluster_and_an_older_cluster_refuses_it(int version, int format)
@@ -76,12 +73,23 @@ public sealed class BackupJobTests : IDisposable
         await SaveAsync(new ScriptedCluster { Version = version }, isFile: true);
 
         using ArchiveReader archive = await ArchiveReader.OpenAsync(_file, CancellationToken.None);
-        Exception? refusal = Record.Exception(() => RestorePlan.Of(archive.Manifest, new BackupSite(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []), []));
-        Assert.Equal((format, format > 1), (archive.Manifest.Format, refusal is LabException { Reason: LabFailure.Unsupported }));
+        BackupSite older = new(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []) { Version = version - 1 };
+        LabException refusal = Assert.Throws<LabException>(() => RestorePlan.Of(archive.Manifest, older, []));
+        Assert.Equal((format, LabFailure.Unsupported), (archive.Manifest.Format, refusal.Reason));
+    }
+
+    [Theory]
+    [InlineData(0, LabFailure.Unavailable)]
+    [InlineData(ClusterVersions.Conventions, LabFailure.Unsupported)]
+    public async Task A_silo_that_has_not_joined_or_has_too_low_a_version_gives_no_backup(int version, LabFailure reason)
+    {
+        ScriptedCluster cluster = new() { Version = version };
+
+        Assert.Equal(reason, (await Assert.ThrowsAsync<LabException>(() => SaveAsync(cluster, isFile: true))).Reason);
     }
 
     private Task<BackupInfo> SaveAsync(ScriptedCluster cluster, bool isFile) =>
-        new BackupJob(cluster, cluster.Time, BackupRules.Correct, CancellationToken.None) { Progress = new(_reports) }
+        new BackupJob(cluster, cluster.Time, CancellationToken.None) { Progress = new(_reports) }
             .SaveAsync(Guid.NewGuid(), _file, isFile ? () => _file.SetLength(0) : null);
 
     /// <summary>Two silos and one group, which the first silo that lives leads. The index of an image is the number of its cut.</summary>
@@ -95,7 +103,7 @@ public sealed class BackupJobTests : IDisposable
 
         public List<TimeSpan> Holds { get; } = [];
 
-        public int Version { get; init; }
+        public int Version { get; init; } = VersionRange.Current.Max;
 
         /// <summary>A shorter hold runs out.</summary>
         public TimeSpan NeedsHold { get; init; }
@@ -105,8 +113,6 @@ public sealed class BackupJobTests : IDisposable
 
         /// <summary>The offset of the image at which silo <c>a</c> dies; -1 for right after the cut.</summary>
         public long? DiesAt { get; init; }
-
-        public Task<ClusterReport> GetReportAsync() => Task.FromResult(new ClusterReport { Health = default, Summary = "", ActiveVersion = ClusterVersions.Backup });
 
         public Task<BackupSite> DescribeAsync() => Task.FromResult(new BackupSite(Guid.NewGuid(), new(_silos), ["g"], [], [], []) { Version = Version });
 
@@ -161,7 +167,7 @@ public sealed class BackupJobTests : IDisposable
 
         public Task AddAsync(int build) => throw new NotSupportedException();
 
-        public Task SeedAsync(int build, RestoreMark? mark) => throw new NotSupportedException();
+        public Task SeedAsync(int build, RestoreMark mark) => throw new NotSupportedException();
 
         private LabException Die()
         {

@@ -72,9 +72,8 @@ public sealed class LongRestoreTests
 
         public HastyTime Time { get; } = new();
 
-        public Task<ClusterReport> GetReportAsync() => Task.FromResult(new ClusterReport { Health = default, Summary = "", ActiveVersion = ClusterVersions.Backup });
-
-        public Task<BackupSite> DescribeAsync() => Task.FromResult(new BackupSite(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []));
+        public Task<BackupSite> DescribeAsync() =>
+            Task.FromResult(new BackupSite(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []) { Version = VersionRange.Current.Max });
 
         public IBackupSilo Silo(string address) => throw new NotSupportedException();
 

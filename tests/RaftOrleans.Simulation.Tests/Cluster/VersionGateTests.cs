@@ -4,7 +4,7 @@ namespace RaftOrleans.Simulation.Tests;
 
 public sealed class VersionGateTests
 {
-    private static readonly VersionRange Old = new(1, 1), New = new(1, 2);
+    private static readonly VersionRange Old = new(1, 1), New = new(1, 2), Later = new(2, 3);
 
     private readonly Shared _cluster = new();
 
@@ -68,9 +68,57 @@ public sealed class VersionGateTests
     public async Task Files_that_lag_behind_the_cluster_do_not_refuse_the_next_program()
     {
         await StartAsync("a", New);
-        VersionGate gate = new(new VersionRange(2, 3), _cluster.Mark! with { Version = 1 }, _cluster);
+        VersionGate gate = new(Later, _cluster.Mark! with { Version = 1 }, _cluster);
 
         Assert.Equal((null, null, 2), (gate.RefusalOfFiles, await gate.JoinAsync(default), gate.Active));
+    }
+
+    [Theory]
+    [InlineData(ClusterVersions.Conventions - 1, true)]
+    [InlineData(ClusterVersions.Conventions, false)]
+    public async Task A_version_below_the_program_rises_to_its_minimum_when_the_silo_is_admitted(int version, bool skipsConventions)
+    {
+        await StartAsync("a", new VersionRange(1, version));
+        VersionGate gate = new(VersionRange.Current, _cluster.Stored, _cluster);
+        _cluster.Silos["a"] = VersionRange.Current;
+
+        Assert.Equal((null, 0, version), (await gate.JoinAsync(default), gate.Active, _cluster.Mark!.Version));
+        Assert.Null(await gate.AdmitAsync(default));
+
+        Assert.Equal((VersionRange.Current.Min, skipsConventions), (gate.Active, gate.HasSkippedConventions));
+        Assert.Equal(_cluster.Mark, _cluster.Stored);
+    }
+
+    [Fact]
+    public async Task An_older_silo_that_starts_during_the_survey_keeps_the_version_and_the_new_program_out()
+    {
+        await StartAsync("a", Old);
+        _cluster.Silos["a"] = Later;
+        _cluster.AfterSurvey.Enqueue(() => StartAsync("b", Old));
+
+        string? refusal = await new VersionGate(Later, stored: null, _cluster).AdmitAsync(default);
+
+        Assert.StartsWith("it is too new: this program supports 2 to 3, and silo 'b' runs one for 1", refusal, StringComparison.Ordinal);
+        Assert.Equal(1, _cluster.Mark!.Version);
+    }
+
+    [Fact]
+    public async Task A_new_program_waits_for_an_active_silo_that_does_not_answer()
+    {
+        await StartAsync("a", Old);
+        (_cluster.Silos["a"], _cluster.Silos["b"]) = (Later, null);
+
+        await Assert.ThrowsAsync<IOException>(() => new VersionGate(Later, stored: null, _cluster).AdmitAsync(default));
+
+        Assert.Equal(1, _cluster.Mark!.Version);
+    }
+
+    [Fact]
+    public async Task Files_that_found_a_cluster_keep_the_history_of_their_version()
+    {
+        VersionGate gate = new(VersionRange.Current, new ClusterMark(Guid.Empty, 1).RaisedTo(ClusterVersions.Marks), _cluster);
+
+        Assert.Equal((null, true), (await gate.AdmitAsync(default), gate.HasSkippedConventions));
     }
 
     private async Task<VersionGate> StartAsync(string silo, VersionRange program)

@@ -29,7 +29,7 @@ internal sealed class DocumentNode
 
     public static async Task<DocumentNode> OpenAsync(WriteAheadLog log, bool isOnDisk = true, int owner = 0)
     {
-        log.Stores.IsAllowed = static () => true;
+        log.Stores.IsInUse = true;
         FileNodeStorage disk = new(log, Stream, owner) { Home = isOnDisk ? log.Stores.NewHome() : null };
         return new DocumentNode(disk, await disk.OpenAsync());
     }

@@ -5,9 +5,6 @@ internal class BackupRules
 {
     public static readonly BackupRules Correct = new();
 
-    /// <summary>Until the version has risen, a silo may run a program that knows neither the calls nor the mark.</summary>
-    public virtual bool IsKnownAt(int version) => version >= ClusterVersions.Backup;
-
     /// <summary>A leader that has committed more since its hold began has not shared a moment with the others.</summary>
     public virtual bool IsHoldGood(bool hasAdvanced) => !hasAdvanced;
 

@@ -119,12 +119,12 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         await WorkAsync(own, () => own.State.Add(image.End()));
     }
 
-    public async Task SeedAsync(int build, RestoreMark? mark)
+    public async Task SeedAsync(int build, RestoreMark mark)
     {
         Build own = TakeBuild(build);
         using IDisposable? scratch = own.Lifetime;
-        Snapshot snapshot = await WorkAsync(own, () => own.State.ToSnapshot(Membership.Of(mark?.Members ?? [])));
-        await (mark is null ? Task.CompletedTask : host.SeedAsync(own.Order.Group, mark, snapshot));
+        Snapshot snapshot = await WorkAsync(own, () => own.State.ToSnapshot(Membership.Of(mark.Members)));
+        await host.SeedAsync(own.Order.Group, mark, snapshot);
     }
 
     public async Task<StateWeight> WeighAsync(int build)

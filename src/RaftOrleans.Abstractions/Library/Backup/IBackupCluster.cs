@@ -4,9 +4,6 @@ namespace RaftOrleans.Lab;
 /// <remarks>A call without an answer throws a <see cref="LabException"/> with <see cref="LabFailure.Unavailable"/> or <see cref="LabFailure.TimedOut"/>.</remarks>
 internal interface IBackupCluster
 {
-    /// <summary>The only call that silos before <see cref="ClusterVersions.Backup"/> know.</summary>
-    Task<ClusterReport> GetReportAsync();
-
     Task<BackupSite> DescribeAsync();
 
     /// <summary>The silo at an address of <see cref="BackupSite.Silos"/>. It may have stopped since.</summary>
@@ -59,8 +56,7 @@ internal interface IBackupSilo
     Task AddAsync(int build);
 
     /// <summary>Gives the state to the local seed of a mark, unless that node has one.</summary>
-    /// <param name="mark">Null to drop the state.</param>
-    Task SeedAsync(int build, RestoreMark? mark);
+    Task SeedAsync(int build, RestoreMark mark);
 
     /// <summary>Measures the state, and drops it.</summary>
     Task<StateWeight> WeighAsync(int build);
@@ -85,7 +81,7 @@ internal sealed record EarlierCopy(string Silo, string Image, long Index, long T
 internal sealed record BackupSite(
     Guid Cluster, SortedDictionary<string, string> Silos, string[] Groups, GroupSpecification[] Registered, string[] Machines, StorageSpread[] Storages)
 {
-    /// <summary>See <see cref="VersionGate.Active"/>; 0 from a silo before <see cref="ClusterVersions.Limits"/>.</summary>
+    /// <summary>See <see cref="VersionGate.Active"/>.</summary>
     public int Version { get; init; }
 
     /// <summary>The groups in the settings of a host. They count only where a backup lacks the specification.</summary>

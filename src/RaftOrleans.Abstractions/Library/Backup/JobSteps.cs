@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The steps that a <see cref="BackupJob"/> and a <see cref="RestoreJob"/> share. It remembers which silos keep something for its job.</summary>
-internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, BackupRules rules, CancellationToken cancellationToken)
+internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, CancellationToken cancellationToken)
 {
     /// <summary>How long a step may fail before the job does.</summary>
     public static readonly TimeSpan RetryFor = TimeSpan.FromMinutes(1);
@@ -39,8 +39,7 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Backup
             try
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                await (Site is null ? RequireVersionAsync() : Task.CompletedTask);
-                Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
+                Site = Site is null || failingSince is not null ? await DescribeAsync() : Site;
                 T result = await step();
                 if (failingSince is not null)
                 {
@@ -86,17 +85,17 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Backup
     /// <summary>Frees the memory of the silos. One that does not hear it does so after a while.</summary>
     public Task EndAsync() => TellAllAsync(static silo => silo.EndAsync());
 
-    private async Task RequireVersionAsync()
+    private async Task<BackupSite> DescribeAsync()
     {
-        int version = (await cluster.GetReportAsync()).ActiveVersion;
-        if (!rules.IsKnownAt(version))
+        BackupSite site = await cluster.DescribeAsync();
+        if (site.Version == 0)
         {
-            throw version == 0
-                ? new LabException(LabFailure.Unavailable, "no silo that has joined the cluster answers")
-                : new LabException(
-                    LabFailure.Unsupported,
-                    $"backup and restore need version {ClusterVersions.Backup} of the cluster, which has version {version}. Upgrade all silos, and run: raft upgrade finish");
+            throw new LabException(LabFailure.Unavailable, "the silo that answers has not joined its cluster yet");
         }
+
+        return site.Version >= VersionRange.Current.Min ? site : throw new LabException(
+            LabFailure.Unsupported,
+            $"the cluster has version {site.Version}, and this program supports {VersionRange.Current}; use the console of its release");
     }
 
     private Task<bool> TellAllAsync(Func<IBackupSilo, Task> call) =>

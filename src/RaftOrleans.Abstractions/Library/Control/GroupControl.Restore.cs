@@ -101,7 +101,7 @@ internal sealed partial class GroupControl
     private GroupRecord Emptied(GroupRecord record, RestoreOrder order, HostList hosts)
     {
         FormerMember[] disks = [.. record.Homes.Select(home => new FormerMember(record.Current(home.Key), home.Value))];
-        EarlierData? earlier = record.Restore?.Earlier ?? (order.KeepsEarlier && _process.HasHomes ? new EarlierData(disks, _process.Time.GetUtcNow()) : null);
+        EarlierData? earlier = record.Restore?.Earlier ?? (_process.HasHomes ? new EarlierData(disks, _process.Time.GetUtcNow()) : null);
         record = disks.Aggregate(record.WithLifeReplaced(), static (noted, disk) => noted.WithLeftover(disk.Node, disk.Silo));
         record = record.Replacement is { } dropped ? record.End(dropped.IsInPlace ? NodeId.None : dropped.New) : record with { Group = record.Group ?? order.Group };
         NodeId[] members = [.. record.Nodes.Select(node => record.Current(node.Number).NextIncarnation())];

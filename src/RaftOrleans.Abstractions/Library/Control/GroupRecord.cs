@@ -42,7 +42,7 @@ internal record GroupRecord
     /// <summary>The incarnations that have stopped because their copies differ, and have kept the evidence; by the number of the node.</summary>
     public ImmutableSortedDictionary<int, int> Differing { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
 
-    /// <summary>The latest restore, or null. Only <see cref="ClusterVersions.Backup"/> and later versions write it.</summary>
+    /// <summary>The latest restore, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RestoreMark? Restore { get; init; }
 

@@ -116,7 +116,7 @@ internal sealed class LeaseKeeper : IDisposable
     /// <summary>Replaces the latest version. The client repeats the write in its session, so a late answer still brings the next version.</summary>
     private async Task<Renewal> WriteAsync(CancellationToken stop)
     {
-        bool isIdle = Interlocked.Exchange(ref _entries, 0) == 0 && _options.MayIdle();
+        bool isIdle = Interlocked.Exchange(ref _entries, 0) == 0;
         while (true)
         {
             (Knowledge known, TimeSpan length, TimeSpan sent) = (Known(), Length, Held.Now);

@@ -18,9 +18,6 @@ internal sealed record LeaseOptions
     /// <summary>Told why a lease has ended, and how many activations with it. It must not throw.</summary>
     public Action<LeaseEnd, int>? Ended { get; init; }
 
-    /// <summary>Says whether all silos understand <see cref="LeaseRecord.IsIdle"/>. The others would doubt such a lease.</summary>
-    public Func<bool> MayIdle { get; init; } = static () => true;
-
     public LeaseDuties Duties { get; init; } = LeaseDuties.Standard;
 
     public ClientOptions ForEntries => Client with { MaxCommandsPerBatch = RegistrationsPerBatch };

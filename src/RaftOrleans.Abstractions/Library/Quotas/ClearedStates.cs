@@ -11,8 +11,7 @@ namespace RaftOrleans;
 /// them contradicts. So a holder may stay idle for any time.</para>
 /// <para>4. Any process moves to the announced horizon after a grace period, and removes the cleared states up to it.</para>
 /// </remarks>
-/// <param name="isAllowed">Whether the cluster has reached <see cref="Lab.ClusterVersions.Limits"/>.</param>
-internal sealed class ClearedStates(DocumentClient documents, Func<bool> isAllowed, QuotaDuties duties)
+internal sealed class ClearedStates(DocumentClient documents, QuotaDuties duties)
 {
     /// <summary>The time between two calls of <see cref="TendAsync"/>.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
@@ -67,13 +66,13 @@ internal sealed class ClearedStates(DocumentClient documents, Func<bool> isAllow
     }
 
     /// <summary>Whether half of the quota is used.</summary>
-    public async Task<bool> IsCrowdedAsync(CancellationToken cancellationToken) => isAllowed()
-        && (await AskAsync(new CollectionRequest(CollectionStep.Look), ReadConsistency.Linearizable, cancellationToken)).IsUrgent;
+    public async Task<bool> IsCrowdedAsync(CancellationToken cancellationToken) =>
+        (await AskAsync(new CollectionRequest(CollectionStep.Look), ReadConsistency.Linearizable, cancellationToken)).IsUrgent;
 
     /// <summary>Takes the next step of rules 3 and 4. What fails is due again at the next call. One call may run at a time.</summary>
     public async Task TendAsync(CancellationToken cancellationToken)
     {
-        if (!_isUsed || !isAllowed())
+        if (!_isUsed)
         {
             return;
         }
@@ -106,7 +105,7 @@ internal sealed class ClearedStates(DocumentClient documents, Func<bool> isAllow
     }
 
     private long? UnchangedAt(object holder, string name, long expected) =>
-        _claims.TryGetValue(holder, out Claim? claim) && claim.Version == expected && claim.Name == name && isAllowed()
+        _claims.TryGetValue(holder, out Claim? claim) && claim.Version == expected && claim.Name == name
             ? duties.FencesAtHorizon() ? claim.UnchangedAt : long.MaxValue
             : null;
 
@@ -130,7 +129,7 @@ internal sealed class ClearedStates(DocumentClient documents, Func<bool> isAllow
     /// <summary>A version that every change after this call exceeds. The first look must be current, or new claims would lie below the horizon.</summary>
     private async ValueTask<long> KnownAsync(CancellationToken cancellationToken)
     {
-        if (Volatile.Read(ref _known) < 0 && isAllowed())
+        if (Volatile.Read(ref _known) < 0)
         {
             await AskAsync(new CollectionRequest(CollectionStep.Look), ReadConsistency.Linearizable, cancellationToken);
         }

@@ -11,6 +11,9 @@ internal class GateRules
     /// <summary>The write of a joining silo defeats a rise whose survey has not seen it.</summary>
     public virtual bool RewritesMark => true;
 
+    /// <summary>A running silo cannot be refused any more, so the version must not rise beyond its program.</summary>
+    public virtual bool YieldsToOlderSilos => true;
+
     public virtual bool IsTooOld(VersionRange program, int version) => version > program.Max;
 
     /// <summary>The other silos need not know the formats of a version that is not active.</summary>

@@ -8,6 +8,8 @@ namespace RaftOrleans.Lab;
 /// <para>3. A silo raises the version by reading the mark, surveying the cluster, and then writing the mark. All silos must have answered, and must support the
 /// new version. A silo that has returned with the old program since it answered has rewritten the mark, so the write fails.</para>
 /// <para>4. A silo stores a version in its own files before it uses it.</para>
+/// <para>5. A silo that joins below the lowest version of its program raises the version to that, as in rule 3. Only the active silos count, because the
+/// others cannot return without joining.</para>
 /// </remarks>
 /// <param name="stored">The mark in this silo's files; null if they have none.</param>
 internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGateProcess process, GateRules? rules = null)
@@ -20,8 +22,9 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     private readonly int _versionOfFiles = stored?.Version ?? 0;
     private volatile ClusterMark? _known = stored;
 
-    /// <summary>The active version as far as this silo knows; 0 before it has ever joined. Code asks this before it sends or writes a newer format.</summary>
-    public int Active => _rules.VersionToUse(own, _known?.Version ?? 0);
+    /// <summary>The active version as far as this silo knows; 0 until it knows one that its program supports.</summary>
+    /// <remarks>Code asks this before it sends or writes a newer format.</remarks>
+    public int Active => _known is { } known && known.Version >= own.Min ? _rules.VersionToUse(own, known.Version) : 0;
 
     /// <summary>Whether no silo has ever written with <see cref="ClusterVersions.Conventions"/> active.</summary>
     public bool HasSkippedConventions => _known is { Version: < ClusterVersions.Conventions } or { SkippedConventions: true };
@@ -30,8 +33,7 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     public Guid Identity => _known?.Identity ?? Guid.Empty;
 
     /// <summary>Why the silo's own files are not for this program; null if they are.</summary>
-    /// <remarks>Files can lag behind the cluster, so they never show that a program is too new.</remarks>
-    public string? RefusalOfFiles => _versionOfFiles > own.Max ? WhyNotSupported(_versionOfFiles, "its files have") : null;
+    public string? RefusalOfFiles => WhyTooOld(_versionOfFiles, "its files have");
 
     /// <summary>The highest version that all silos support, or why that is unknown.</summary>
     public static (int Version, string? Obstacle) FindCommon(ClusterView cluster, GateRules rules)
@@ -53,8 +55,8 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
         while (true)
         {
             (ClusterMark? mark, long revision) = await process.ReadAsync(cancellationToken);
-            ClusterMark joined = (mark ?? new ClusterMark(process.NewIdentity(), _known?.Version ?? own.Max)).JoinedBy(own);
-            if (WhyNotSupported(joined.Version, "the cluster has") is { } refusal)
+            ClusterMark joined = (mark ?? NewMark()).JoinedBy(own);
+            if (WhyTooOld(joined.Version, "the cluster has") is { } refusal)
             {
                 return refusal;
             }
@@ -73,6 +75,12 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
             }
         }
     }
+
+    /// <summary>Rules 2 and 5, for a silo that surveys can see.</summary>
+    /// <returns>Why this silo must not run, with the remedy; null if it may start its nodes.</returns>
+    /// <exception cref="IOException">The mark is out of reach, or an active silo does not answer.</exception>
+    public async Task<string?> AdmitAsync(CancellationToken cancellationToken) =>
+        await JoinAsync(cancellationToken) ?? await ReachMinimumAsync(cancellationToken);
 
     /// <summary>Raises the version now, as far as all silos support it.</summary>
     /// <returns>The active version.</returns>
@@ -155,18 +163,38 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
         return unplaced is null ? null : $"the silos of group '{unplaced}' are unknown, because too few of its nodes run";
     }
 
-    private string? WhyNotSupported(int version, string holder)
-    {
-        string versions = $"{holder} version {version}, and this program supports {own}";
-        if (_rules.IsTooOld(own, version))
-        {
-            return $"it is too old: {versions}. Start the newer program; a version that has risen cannot go back";
-        }
+    private string? WhyTooOld(int version, string holder) => _rules.IsTooOld(own, version)
+        ? $"it is too old: {holder} version {version}, and this program supports {own}. Start the newer program;"
+            + " a version that has risen cannot go back"
+        : null;
 
-        if (version < own.Min)
+    /// <summary>Files that bring their data into a new cluster bring its history too.</summary>
+    private ClusterMark NewMark() => (_known ?? new ClusterMark(Guid.Empty, own.Max)) with { Identity = process.NewIdentity() };
+
+    private async Task<string?> ReachMinimumAsync(CancellationToken cancellationToken)
+    {
+        while (_known?.Version < own.Min)
         {
-            return $"it is too new: {versions}. First upgrade all silos to a program that supports version {version} and {own.Min},"
-                + " and run: raft upgrade finish";
+            (ClusterMark mark, long revision) = await ReadAsync(cancellationToken);
+            if (mark.Version >= own.Min)
+            {
+                break;
+            }
+
+            ClusterView cluster = await process.SurveyAsync(cancellationToken);
+            if (_rules.YieldsToOlderSilos && cluster.Reports.FirstOrDefault(report => report.Silo.Versions.Max < own.Min) is { } older)
+            {
+                return $"it is too new: this program supports {own}, and silo '{older.Silo.Name}' runs one for {older.Silo.Versions}."
+                    + " Stop all silos, and then start them with the new program";
+            }
+
+            string? silent = cluster.Silos.FirstOrDefault(silo => cluster.IsActive(silo) && !cluster.HasAnswered(silo));
+            if (_rules.WaitsForSilentSilos && silent is not null)
+            {
+                throw new IOException($"the version must rise to {own.Min}, and silo '{silent}' is active but does not answer");
+            }
+
+            await TryRaiseAsync(mark.RaisedTo(own.Min), revision, cancellationToken);
         }
 
         return null;

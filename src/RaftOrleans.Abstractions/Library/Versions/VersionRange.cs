@@ -3,42 +3,28 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Lab;
 
 /// <summary>The versions of messages and stored formats with which a program can work. A cluster has one active version.</summary>
-/// <param name="Min">The lowest version that it can read and write.</param>
+/// <param name="Min">The lowest version that it can send and write. It reads what lower ones have stored.</param>
 /// <param name="Max">The highest.</param>
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.WholeStates);
+    public static VersionRange Current { get; } = new(ClusterVersions.Marks, ClusterVersions.WholeStates);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
 }
 
 /// <summary>What each version allows a silo to send and write. A silo reads everything that its program knows, whichever version is active.</summary>
+/// <remarks>Versions below <see cref="Marks"/> are never active. They are listed where stored data depends on them.</remarks>
 internal static class ClusterVersions
 {
     /// <summary>The formats of the first program whose silos can be upgraded one at a time.</summary>
     public const int First = 1;
 
-    /// <summary>The calls of backup and restore, and the <see cref="RestoreMark"/> in the record of a control.</summary>
-    public const int Backup = 2;
-
-    /// <summary>The commands and queries of <see cref="ClearedStates"/>, and the call for the <see cref="StateLimit"/> records.</summary>
+    /// <summary>Backups whose states can have the fences of <see cref="ClearedStates"/>.</summary>
     public const int Limits = 3;
 
-    /// <summary>Snapshot files that name a store of an engine.</summary>
-    public const int Engines = 4;
-
-    /// <summary>The life of their group in snapshot files and stores, and the call that compares a copy with its group's log.</summary>
-    public const int Lives = 5;
-
-    /// <summary>Handshakes, probes, requests and relays on the links between silos.</summary>
-    public const int Routes = 6;
-
-    /// <summary>Faults for some messages, and the calls and records of a held group.</summary>
-    public const int Experiments = 7;
-
-    /// <summary>Grain states from the serializer that a storage's settings choose, and leases that an idle silo writes rarely.</summary>
+    /// <summary>Grain states from the serializer that a storage's settings choose.</summary>
     public const int Conventions = 8;
 
     /// <summary>Grain states that name their serializer.</summary>

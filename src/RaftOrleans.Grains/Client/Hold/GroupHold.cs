@@ -8,23 +8,14 @@ internal sealed class GroupHold(string name, IControlGrain control, TimeProvider
 
     private const string NeedsSimulator = "nodes run on Orleans silos; start the host with --world simulated for virtual time";
 
-    private bool _isSupported;
-
     public TimeSpan Since { get; private set; }
 
     public WatchedStep? LastStep { get; private set; }
 
     public async Task<HoldState> SteerAsync(HoldOrder order, CancellationToken cancellation)
     {
-        string whom = $"the control of group '{name}'";
-        _isSupported = _isSupported || (await GrainCall.Run(control.Describe, whom, time, cancellation)).Places.TakesFaultOrders;
-        if (!_isSupported)
-        {
-            throw new LabException(LabFailure.Unsupported, $"{whom} cannot hold it, because its silo has an earlier release; upgrade it");
-        }
-
         cancellation.ThrowIfCancellationRequested();
-        HoldState state = await GrainCall.Run(control.Steer(order), whom, time, cancellation);
+        HoldState state = await GrainCall.Run(control.Steer(order), $"the control of group '{name}'", time, cancellation);
         (Since, LastStep) = (state.Since ?? state.Now, state.LastStep);
         return state;
     }

@@ -97,16 +97,13 @@ internal sealed class OrleansLabGroup
 
     public async Task<FaultOrder> InjectAsync(FaultOrder order, CancellationToken cancellation)
     {
-        bool isCurrent = (await Ask(_control.Describe, cancellation)).Places.TakesFaultOrders;
+        cancellation.ThrowIfCancellationRequested();
         FaultOrder done = await GrainCall.Run(
-            isCurrent ? _control.Inject(order) : new EarlierControl(_control, node => _grains.GetNode(Name, node)).InjectAsync(order),
+            _control.Inject(order),
             $"the control of group '{Name}'",
             _clock.Provider,
             cancellation,
             order.Faults is [ProcessFault.Wipe or ProcessFault.Duplicate or ProcessFault.LoseRecords] ? LongTimeout.Time : null);
-
-        // An earlier journal cannot keep a fault, but a saved scenario then says that one is missing.
-        await (isCurrent ? Task.CompletedTask : RecordAsync(order.Entry(done.Faults[0], _clock.Now, _clock.Now)));
         return Learn(done);
     }
 

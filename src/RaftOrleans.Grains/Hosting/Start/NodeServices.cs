@@ -5,7 +5,6 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
-using Orleans.Serialization;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
@@ -57,7 +56,7 @@ internal static class NodeServices
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
         services.AddSingleton<ILinkReceiver, SiloInbox>();
-        services.AddSingleton(NewLinkCalls);
+        services.AddSingleton<LinkCalls>();
         services.AddSingleton<DirectDialer>();
         PortProtection.AddTo(silo);
         DirectListener.AddTo(services);
@@ -134,19 +133,6 @@ internal static class NodeServices
     {
         SiloLoad load = services.GetRequiredService<SiloLoad>();
         return new SearchBudget(() => load.OfCluster);
-    }
-
-    private static LinkCalls NewLinkCalls(IServiceProvider services)
-    {
-        VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
-        return new LinkCalls(
-            services.GetRequiredService<SiloNodes>(),
-            services.GetRequiredService<IGrainFactory>(),
-            services.GetRequiredService<Serializer>(),
-            services.GetClock())
-        {
-            CarriesRoutes = () => gate.Active >= ClusterVersions.Routes,
-        };
     }
 
     /// <summary>The documents are where the silos find each other.</summary>

@@ -13,15 +13,13 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
     private const long MaxDefaultMemory = 256 << 20;
 
     private readonly ILogger _logger = new GuardedLogger(logger);
-    private SiloGate? _gate;
-    private volatile bool _hasWarned;
 
     /// <returns>Null with the memory engine.</returns>
     public StateStores? SetUp()
     {
         log.Stores.MemoryBytes = options.Value.EngineMemory ?? Math.Clamp(options.Value.MemoryBytes / 8, StateStores.MinMemoryBytes, MaxDefaultMemory);
-        log.Stores.IsAllowed = options.Value.Engine == RaftEngine.Memory ? null : IsAllowed;
-        return log.Stores.IsAllowed is null ? null : log.Stores;
+        log.Stores.IsInUse = options.Value.Engine != RaftEngine.Memory;
+        return log.Stores.IsInUse ? log.Stores : null;
     }
 
     public void ValidateConfiguration()
@@ -67,23 +65,6 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
         (long moving, long disk) = (toMemory ? inStores : inFiles, DiskWatch.RoomOf(log.Files.Space, own: 0, options.Value).ForNewStores);
         return moving > disk ? $"its states need {Text(moving)} of the disk while they move, which has room for {Text(disk)}. Free some of it, or keep the other engine" : null;
     }
-
-    private bool IsAllowed()
-    {
-        int version = (_gate ??= services.GetRequiredService<SiloGate>()).Gate.Active;
-        if (version is > 0 and < ClusterVersions.Engines && !_hasWarned)
-        {
-            _hasWarned = true;
-            LogWaiting(ClusterVersions.Engines);
-        }
-
-        return version >= ClusterVersions.Engines;
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The states stay in memory until the cluster has version {Version}, so that the old program can come back. raft upgrade finish raises it at once")]
-    private partial void LogWaiting(int version);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "{Directory} has states of a log that is gone. They may be the last copy: raft recover reads them, and raft kept deletes them")]

@@ -7,8 +7,8 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Takes a starting silo through the check of its identity and the version gate. Its nodes and controls wait for that.</summary>
 /// <remarks>
-/// With founding silos or a shared directory, a refused silo ends before Orleans starts. Other shared data needs a running silo, which
-/// <see cref="LateRefusal"/> then stops.
+/// With founding silos or a shared directory, a refused silo ends before Orleans starts. Other shared data needs a running silo, and so
+/// does the survey that finds a program too new. <see cref="LateRefusal"/> then stops it.
 /// </remarks>
 internal sealed class Admission(
     SiloGate gate,
@@ -79,7 +79,7 @@ internal sealed class Admission(
     {
         if (gate.IsBoundToCluster)
         {
-            Require(await JoinAsync(earlier.FindListeningAsync, cancellation));
+            Require(await JoinAsync(earlier.FindListeningAsync, gate.Gate.JoinAsync, cancellation));
         }
     }
 
@@ -95,19 +95,21 @@ internal sealed class Admission(
     /// <summary>The early join admits no silo: the version can still rise without it, until surveys can see it.</summary>
     private async Task<string?> AdmitAsync(CancellationToken stop)
     {
-        string? refusal = await JoinAsync(earlier.FindActiveAsync, stop) ?? await RetryAsync(() => identity.RecordAsync(stop), stop);
+        string? refusal = await JoinAsync(earlier.FindActiveAsync, gate.Gate.AdmitAsync, stop)
+            ?? await RetryAsync(() => identity.RecordAsync(stop), stop);
         _ = refusal is null ? _admitted.TrySetResult() : _admitted.TrySetCanceled(CancellationToken.None);
         return refusal;
     }
 
     /// <param name="findEarlier">Finds a running silo whose program has no gate. Only a cluster without a mark can have one.</param>
-    private Task<string?> JoinAsync(Func<CancellationToken, Task<string?>> findEarlier, CancellationToken cancellation)
+    private Task<string?> JoinAsync(
+        Func<CancellationToken, Task<string?>> findEarlier, Func<CancellationToken, Task<string?>> join, CancellationToken cancellation)
     {
         // Another new silo creates the mark before it listens, so the mark is read last.
         return RetryAsync(
             async () => await IsUnmarkedAsync() && await findEarlier(cancellation) is { } silo && await IsUnmarkedAsync()
                 ? EarlierSilos.Explain(silo)
-                : await identity.CheckAsync(cancellation) ?? await gate.Gate.JoinAsync(cancellation),
+                : await identity.CheckAsync(cancellation) ?? await join(cancellation),
             cancellation);
 
         async Task<bool> IsUnmarkedAsync() => (await gate.ReadAsync(cancellation)).Mark is null;

@@ -31,7 +31,9 @@ internal sealed partial class SiloGate : IGateProcess
         // Services are created without awaiting.
         DocumentVersion own = _files is null ? default : Task.Run(() => _files.ReadAsync(OwnName)).GetAwaiter().GetResult();
         Gate = new VersionGate(_options.Versions, Parse(own), this);
-        services.GetService<WriteAheadLog>()?.WritesLabels = () => Gate.Active >= ClusterVersions.Lives;
+
+        // A founder runs before its silo is admitted. If the silo is refused, the old program must still read its files.
+        services.GetService<WriteAheadLog>()?.WritesLabels = () => Gate.Active > 0;
     }
 
     public VersionGate Gate { get; }
@@ -61,7 +63,8 @@ internal sealed partial class SiloGate : IGateProcess
             await _files.WriteAsync(OwnName, (await _files.ReadAsync(OwnName)).Version, JsonSerializer.SerializeToUtf8Bytes(own));
         }
 
-        if (Gate.Active > 0 && mark.Version > Gate.Active)
+        // The gate stores a mark of the same cluster only if its version is higher.
+        if (mark.Identity == Gate.Identity)
         {
             LogRisen(mark.Version);
         }

@@ -21,14 +21,11 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, Serialize
 
     private long _lastCall;
 
-    /// <summary>Whether all silos know the calls of a <see cref="NodeRoute"/>. An earlier version would take them for answers.</summary>
-    public Func<bool> CarriesRoutes { get; init; } = static () => false;
-
     public Serializer Codec => codec;
 
     /// <param name="link">To the silo of the node; null if that is this one, or unknown.</param>
     public NodeRoute RouteTo(string node, IRaftNodeGrain grain, SiloLink? link) =>
-        new(grain, link is { IsPresent: true, Route.IsDirect: true } && CarriesRoutes() ? (this, link, node) : null);
+        new(grain, link is { IsPresent: true, Route.IsDirect: true } ? (this, link, node) : null);
 
     /// <summary>Sends commands. <see cref="CallCodec.DecodeProposalReplies"/> reads the answer.</summary>
     /// <returns>Null if too much waits for the link; then nothing was sent.</returns>

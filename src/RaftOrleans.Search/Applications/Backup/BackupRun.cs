@@ -20,7 +20,7 @@ internal sealed class BackupRun(ApplicationWorld run)
     public async Task RunAsync()
     {
         RestorableCluster old = new(run, silos: _random.Chance(0.7) ? 3 : 5, _others);
-        SimulatedVersions? versions = _random.Chance(0.15) ? new(old.Kept, SimulatedVersions.ProgramFor(ClusterVersions.First), TimeSpan.FromSeconds(1)) : null;
+        SimulatedVersions? versions = _random.Chance(0.15) ? new(old.Kept, SimulatedVersions.First, TimeSpan.FromSeconds(1)) : null;
         await old.CreateGroupsAsync();
         Task healed = old.StartAsync();
         Task upgraded = versions is null ? Task.CompletedTask : new UpgradeOperator(old.Kept, versions).RunAsync(healed);
@@ -100,7 +100,7 @@ internal sealed class BackupRun(ApplicationWorld run)
         try
         {
             SimulatedBackupCalls calls = new(application.Cluster.Kept, process, _rules) { Application = application.Cluster, Holding = application.Hurry };
-            BackupJob job = new(calls, process.Time, _rules, CancellationToken.None);
+            BackupJob job = new(calls, process.Time, CancellationToken.None);
             await job.SaveAsync(NewId(), file, _random.Chance(0.5) || !mayFail ? () => file.SetLength(0) : null);
         }
         catch (LabException failure) when (mayFail)
@@ -139,7 +139,7 @@ internal sealed class BackupRun(ApplicationWorld run)
                let copies = survivors.Where(one => one.Group == registered.Name).Select(static one => one.Copy)
                select new SurvivingGroup(registered.Name, registered, SurvivingCopies.Choose([.. copies], _rules)),
         ];
-        await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, ClusterVersions.Backup, NewProcess().Time.GetUtcNow(), progress: null, CancellationToken.None);
+        await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, ClusterVersions.First, NewProcess().Time.GetUtcNow(), progress: null, CancellationToken.None);
         long[] recovered = await CountsInAsync(file.ToArray());
         long[] committed = CountsIn(
             from one in survivors

@@ -10,7 +10,6 @@ internal sealed class BackupWorkload : ApplicationWorkload
     public override IReadOnlyList<LibraryBug> Bugs { get; } =
     [
         new("expired-hold-counts", "a backup uses a group that has committed more since its hold began", BackupRun.OneMoment, new IgnoresExpiry()),
-        new("backup-before-version", "a backup calls silos before the version has risen", SimulatedVersions.KnownFormats, new IgnoresVersion()),
         new("restore-without-gap", "a restored group continues right after the backup", BackupRun.VersionsRise, new ContinuesWithoutGap()),
         new("restore-keeps-locks", "sessions and their locks survive a restore", BackupRun.LocksEnd, new KeepsSessions()),
         new("restore-starts-anew", "a repeated restore overwrites the groups that it had finished", BackupRun.Acknowledged, new StartsAnew()),
@@ -32,11 +31,6 @@ internal sealed class BackupWorkload : ApplicationWorkload
     private sealed class IgnoresExpiry : BackupRules
     {
         public override bool IsHoldGood(bool hasAdvanced) => true;
-    }
-
-    private sealed class IgnoresVersion : BackupRules
-    {
-        public override bool IsKnownAt(int version) => true;
     }
 
     private sealed class ContinuesWithoutGap : BackupRules

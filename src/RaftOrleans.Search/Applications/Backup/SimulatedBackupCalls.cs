@@ -23,13 +23,10 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
     /// <summary>The application whose groups and storage the cluster has; null if it has registered none.</summary>
     public RestorableCluster? Application { get; init; }
 
-    private int Version => _kept.Versions is { } versions ? versions.Admitted.Select(static process => process.Gate.Active).DefaultIfEmpty().Max() : ClusterVersions.Limits;
+    private int Version => _kept.Versions is { } versions ? versions.Admitted.Select(static process => process.Gate.Active).DefaultIfEmpty().Max() : VersionRange.Current.Max;
 
     /// <summary>Stands for the processes of silos, which outlive the caller.</summary>
     private SimulatedProcess Silos => field ??= new SimulatedProcess(_run.World, caller.Number);
-
-    public Task<ClusterReport> GetReportAsync() => _kept.Calls.CallAsync(caller, 3 * CallTimeout, async () =>
-        (await _kept.SurveyAsync()).Report is var report && _kept.Versions is null ? report with { ActiveVersion = Version } : report);
 
     public Task<BackupSite> DescribeAsync() => _kept.Calls.CallAsync(caller, CallTimeout, () => Task.FromResult(new BackupSite(
         NumberedGuid.Of(1),
@@ -66,14 +63,7 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
     private Task<T> CallAsync<T>(Host? from, KeptSilo to, TimeSpan timeout, Func<BackupSilo, Task<T>> call) => _kept.Calls.CallAsync(
         from is null ? caller : Silos,
         timeout,
-        () =>
-        {
-            _run.Require(
-                _kept.Versions?.Admitted.Any(process => process.Silo == to && process.Program.Max < ClusterVersions.Backup) != true,
-                SimulatedVersions.KnownFormats,
-                () => $"{to} gets a call of a backup, and runs a program that does not know it");
-            return call(_silos.GetValueOrDefault((to.Number, to.Stops)) ?? (_silos[(to.Number, to.Stops)] = new BackupSilo(new Host(this, to, to.Stops), rules)));
-        },
+        () => call(_silos.GetValueOrDefault((to.Number, to.Stops)) ?? (_silos[(to.Number, to.Stops)] = new BackupSilo(new Host(this, to, to.Stops), rules))),
         () => to is { Answers: true, IsJoining: false } && (from is null || (from.IsAlive && !_kept.IsCut(from.Silo, to))));
 
     /// <summary>One start of a silo.</summary>
@@ -183,7 +173,7 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
 
         public Task AddAsync(int build) => TellAsync(silo => silo.AddAsync(build));
 
-        public Task SeedAsync(int build, RestoreMark? mark) => TellAsync(silo => silo.SeedAsync(build, mark));
+        public Task SeedAsync(int build, RestoreMark mark) => TellAsync(silo => silo.SeedAsync(build, mark));
 
         public Task<StateWeight> WeighAsync(int build) => calls.CallAsync(from, to, CallTimeout, silo => silo.WeighAsync(build));
 

@@ -110,7 +110,7 @@ internal sealed class CarelessRestores(DataCenter center, Deployment site)
         using MemoryStream file = new();
         string[] writes = center.Checks.WritesOf(site.Kept);
         await site.RepeatAsync("no backup can be saved", () => TryAsync((calls, time) =>
-            new BackupJob(calls, time, _rules, CancellationToken.None).SaveAsync(center.NewId(), file, () => file.SetLength(0))));
+            new BackupJob(calls, time, CancellationToken.None).SaveAsync(center.NewId(), file, () => file.SetLength(0))));
         _backup = (file.ToArray(), writes);
     }
 

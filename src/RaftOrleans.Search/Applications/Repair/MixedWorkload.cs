@@ -31,7 +31,7 @@ internal sealed class MixedWorkload : ApplicationWorkload
         DeterministicRandom random = world.Random;
         KeptCluster cluster = new(world);
         cluster.Founders = random.Chance(0.5) ? new KeptFounders(cluster) : null;
-        SimulatedVersions? versions = random.Chance(0.25) ? new(cluster, SimulatedVersions.ProgramFor(ClusterVersions.First), TimeSpan.FromSeconds(1)) : null;
+        SimulatedVersions? versions = random.Chance(0.25) ? new(cluster, SimulatedVersions.First, TimeSpan.FromSeconds(1)) : null;
         RepairChecks checks = new(cluster);
         RepairFaults faults = new(cluster, checks, zones: 0) { RestoresOlderCopies = versions is null };
         await RepairWorkload.FoundAsync(cluster, faults, maxGroups: 2, hasFlaws: true);
@@ -58,7 +58,7 @@ internal sealed class MixedWorkload : ApplicationWorkload
         await RepeatAsync(async (calls, process) =>
         {
             using MemoryStream file = new();
-            await new BackupJob(calls, process.Time, BackupRules.Correct, CancellationToken.None).SaveAsync(NumberedGuid.Of(jobs), file, () => file.SetLength(0));
+            await new BackupJob(calls, process.Time, CancellationToken.None).SaveAsync(NumberedGuid.Of(jobs), file, () => file.SetLength(0));
             backup = file.ToArray();
         });
         faults.HoldLosses();

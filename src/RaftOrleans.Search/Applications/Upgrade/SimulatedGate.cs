@@ -42,7 +42,7 @@ internal sealed class SimulatedGate : IGateProcess
             await _process.DelayAsync(TimeSpan.Zero);
             try
             {
-                return Gate.RefusalOfFiles ?? await Gate.JoinAsync(CancellationToken.None);
+                return Gate.RefusalOfFiles ?? await Gate.AdmitAsync(CancellationToken.None);
             }
             catch (IOException)
             {
@@ -74,7 +74,7 @@ internal sealed class SimulatedGate : IGateProcess
 
     public Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
     {
-        bool isOrdered = _orders > 0;
+        bool isOrdered = _orders > 0 || (Silo.IsJoining && mark.Version == Program.Min);
         return _cluster.Calls.AskSharedAsync(Silo, _process, () => Versions.TryWrite(mark, revision, isOrdered));
     }
 

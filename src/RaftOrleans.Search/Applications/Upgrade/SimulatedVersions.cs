@@ -27,6 +27,9 @@ internal sealed class SimulatedVersions
         cluster.Apply();
     }
 
+    /// <summary>The program with which a cluster begins.</summary>
+    public static VersionRange First { get; } = new(VersionRange.Current.Min, VersionRange.Current.Min);
+
     public TimeSpan UpgradeAfter { get; }
 
     public VersionRange ProgramOfNewSilos { get; set; }
@@ -40,7 +43,7 @@ internal sealed class SimulatedVersions
     public IEnumerable<SimulatedGate> Admitted => _installations.Select(static one => one.Process).OfType<SimulatedGate>().Where(static one => !one.Silo.IsJoining);
 
     /// <summary>The program that introduces a version. It also supports the one before.</summary>
-    public static VersionRange ProgramFor(int version) => new(Math.Max(ClusterVersions.First, version - 1), version);
+    public static VersionRange ProgramFor(int version) => new(Math.Max(First.Min, version - 1), version);
 
     /// <summary>The program with which a silo starts next.</summary>
     public VersionRange ProgramOf(KeptSilo silo) => Of(silo).Program;
@@ -97,7 +100,7 @@ internal sealed class SimulatedVersions
 
     public void Store(KeptSilo silo, ClusterMark mark) => Of(silo).Files = mark;
 
-    /// <param name="isOrdered">Whether an operator has asked for a rise.</param>
+    /// <param name="isOrdered">Whether an operator has asked for a rise, or has started a program that needs it.</param>
     public bool TryWrite(ClusterMark mark, long revision, bool isOrdered)
     {
         if (revision != Shared.Revision)

@@ -6,8 +6,7 @@ internal sealed class UpgradeOperator(KeptCluster cluster, SimulatedVersions ver
     public const string Rises = "version rises";
 
     /// <summary>The program for the third version no longer supports the first.</summary>
-    private const int LastVersion = ClusterVersions.First + 2;
-
+    private static readonly int LastVersion = SimulatedVersions.First.Max + 2;
     private static readonly TimeSpan RisesWithin = TimeSpan.FromSeconds(60);
 
     private readonly ApplicationWorld _run = cluster.Run;
@@ -20,12 +19,13 @@ internal sealed class UpgradeOperator(KeptCluster cluster, SimulatedVersions ver
     /// <summary>Acts until the faults are healed, and then completes one more upgrade.</summary>
     public async Task RunAsync(Task healed)
     {
-        Action[] steps = [Upgrade, Upgrade, Upgrade, UpgradeAll, .. new[] { RollBack, InstallAny, Finish, FinishAndRollBack }.Where(_ => _random.Chance(0.6))];
+        Action[] optional = [RollBack, InstallAny, SkipVersion, Finish, FinishAndRollBack];
+        Action[] steps = [Upgrade, Upgrade, Upgrade, UpgradeAll, .. optional.Where(_ => _random.Chance(0.6))];
         TimeSpan interval = _random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(2));
         while (!healed.IsCompleted)
         {
             await _run.DelayAsync(_random.NextTime(TimeSpan.Zero, interval));
-            if (versions.Active is > 0 and < LastVersion && Silos.Length > 0)
+            if (versions.Active > 0 && versions.Active < LastVersion && Silos.Length > 0)
             {
                 steps[_random.NextInt32(steps.Length)]();
             }
@@ -37,7 +37,7 @@ internal sealed class UpgradeOperator(KeptCluster cluster, SimulatedVersions ver
 
     private async Task CompleteAsync()
     {
-        (int goal, TimeSpan end) = (Math.Max(Next.Max, ClusterVersions.First + 1), _run.Now + RisesWithin);
+        (int goal, TimeSpan end) = (Math.Max(Next.Max, SimulatedVersions.First.Max + 1), _run.Now + RisesWithin);
         while (versions.Admitted.Count(process => process.Gate.Active >= goal) < Silos.Length || versions.Active < goal)
         {
             if (versions.Active > 0 && versions.Active < goal)
@@ -75,7 +75,18 @@ internal sealed class UpgradeOperator(KeptCluster cluster, SimulatedVersions ver
 
     /// <summary>The program may be too old or too new.</summary>
     private void InstallAny() =>
-        Install(AnySilo(), versions.ProgramOfNewSilos = SimulatedVersions.ProgramFor(ClusterVersions.First + _random.NextInt32(LastVersion - ClusterVersions.First + 1)));
+        Install(AnySilo(), versions.ProgramOfNewSilos = SimulatedVersions.ProgramFor(LastVersion - _random.NextInt32(3)));
+
+    /// <summary>Stops all silos for the last program. An old one may return while the others start.</summary>
+    private void SkipVersion()
+    {
+        versions.ProgramOfNewSilos = SimulatedVersions.ProgramFor(LastVersion);
+        Array.ForEach(Silos, silo => Install(silo, versions.ProgramOfNewSilos));
+        if (_random.Chance(0.5))
+        {
+            RollBack();
+        }
+    }
 
     private void Finish()
     {

@@ -14,6 +14,7 @@ internal sealed class UpgradeWorkload : ApplicationWorkload
         new("silent-silo-ignored", "the version rises although a silo does not answer", SimulatedVersions.KnownFormats, new IgnoresSilentSilo()),
         new("join-leaves-mark", "a silo joins without rewriting the mark of the cluster", SimulatedVersions.WayBack, new LeavesMark()),
         new("old-program-admitted", "a silo joins although its program is too old", SimulatedVersions.KnownFormats, new AdmitsOldProgram()),
+        new("older-silo-ignored", "a starting silo raises the version beside an older one", SimulatedVersions.KnownFormats, new IgnoresOlderSilo()),
         new("version-used-early", "a silo uses the version of its program before it is active", SimulatedVersions.KnownFormats, new UsesOwnVersion()),
     ];
 
@@ -27,7 +28,7 @@ internal sealed class UpgradeWorkload : ApplicationWorkload
     {
         KeptCluster cluster = new(world);
         TimeSpan upgradeAfter = world.Random.Chance(0.25) ? TimeSpan.Zero : world.Random.NextTime(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3));
-        SimulatedVersions versions = new(cluster, SimulatedVersions.ProgramFor(ClusterVersions.First), upgradeAfter);
+        SimulatedVersions versions = new(cluster, SimulatedVersions.First, upgradeAfter);
 
         // This operator restarts silos at any time, so no moment is safe for an older copy of a disk.
         RepairFaults faults = new(cluster, new RepairChecks(cluster), zones: 0) { RestoresOlderCopies = false };
@@ -63,6 +64,11 @@ internal sealed class UpgradeWorkload : ApplicationWorkload
     private sealed class IgnoresSilentSilo : GateRules
     {
         public override bool WaitsForSilentSilos => false;
+    }
+
+    private sealed class IgnoresOlderSilo : GateRules
+    {
+        public override bool YieldsToOlderSilos => false;
     }
 
     private sealed class LeavesMark : GateRules

@@ -63,7 +63,7 @@ internal sealed class WrittenDirectory : IDisposable
     private async Task RunAsync(RaftEngine engine, Random random, int rounds)
     {
         using WriteAheadLog log = WriteAheadLog.Open(Data, Options);
-        log.Stores.IsAllowed = static () => true;
+        log.Stores.IsInUse = true;
         List<Node> nodes = [];
         foreach (string group in Groups)
         {

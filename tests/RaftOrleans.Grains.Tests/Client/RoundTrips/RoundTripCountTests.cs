@@ -156,7 +156,7 @@ public sealed class RoundTripCountTests
         Zones.Run(voters, silo, () => new DocumentStore(), zones =>
         {
             GroupDocuments documents = new(zones.Connect(), quota: 1 << 30);
-            StorageGroups groups = new("notes", [documents], 1 << 10) { Cleared = [new(documents, () => true, QuotaDuties.Standard)] };
+            StorageGroups groups = new("notes", [documents], 1 << 10) { Cleared = [new(documents, QuotaDuties.Standard)] };
             DocumentGrainStorage storage = new(groups, serializer, services.GetRequiredService<IActivatorProvider>(), StorageGroups.NameOf)
             {
                 DeletesOnClear = deletesOnClear,

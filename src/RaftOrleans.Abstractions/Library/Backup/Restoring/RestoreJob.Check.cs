@@ -12,16 +12,9 @@ internal sealed partial class RestoreJob
         Guid own = replaces ? run : earlier ?? archive.Manifest.Id;
         Work[] fresh = Array.FindAll(groups, group => group.Standing?.Mark?.Run != own);
         Array.ForEach(fresh, group => RestorePlan.RequireFit(archive.Manifest, group.Target, group.Machine));
-        if (KnowsLimits && rules.ChecksRoom() && fresh.Length > 0)
+        if (rules.ChecksRoom() && fresh.Length > 0)
         {
             await RequireRoomAsync(archive, fresh);
-        }
-        else
-        {
-            foreach (Work group in fresh.Where(static group => !group.IsBuiltIn))
-            {
-                await _steps.RetryAsync(() => BuildAsync(SourceOf(archive), group, _steps.AnySilo(), mark: null));
-            }
         }
 
         if (!replaces)

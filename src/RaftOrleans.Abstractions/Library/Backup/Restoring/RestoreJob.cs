@@ -18,12 +18,10 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(100);
 
-    private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
+    private readonly JobSteps _steps = new(cluster, time, cancellationToken);
     private int _builds;
 
     public ByteProgress Progress { get => _steps.Progress; init => _steps.Progress = value; }
-
-    private bool KnowsLimits => _steps.Site.Version >= ClusterVersions.Limits;
 
     public async Task<RestoreResult> RunAsync(Stream source, RestoreOptions options)
     {
@@ -52,7 +50,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     /// <returns>The targets, and all groups of the cluster that still have the data from before a restore.</returns>
     private async Task<(Work[] Groups, Work[] Open)> FindAsync(RestoreTarget[] targets)
     {
-        string[] names = await _steps.RetryAsync(() => Task.FromResult(KnowsLimits ? _steps.Site.Groups : []));
+        string[] names = await _steps.RetryAsync(() => Task.FromResult(_steps.Site.Groups));
         IEnumerable<RestoreTarget> others = names.Except(targets.Select(static target => target.Name), StringComparer.Ordinal)
             .Select(static name => new RestoreTarget(new GroupSpecification { Name = name }, [0]));
         Work[] all = await ForEachAsync([.. targets, .. others], async (RestoreTarget target) => new Work(target, await cluster.FindAsync(target.Name)));
@@ -91,7 +89,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         {
             string remedy = source.Id == NoBackup ? ""
                 : ". If most nodes of a group are lost for good, repeat it with --replace, which starts over"
-                + (KnowsLimits ? ". To put the earlier data back, run `raft backup undo`" : "");
+                + ". To put the earlier data back, run `raft backup undo`";
             string what = $"the {(source.Id == NoBackup ? "undo" : "restore")} is incomplete";
             throw new LabException(
                 failure.Reason,
@@ -100,7 +98,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         }
 
         Task<RestoreMark> BeginAsync(Work group) =>
-            cluster.BeginAsync(new RestoreOrder(group.Target.Group, source.Id, own, group.Standing?.Identity) { KeepsEarlier = KnowsLimits });
+            cluster.BeginAsync(new RestoreOrder(group.Target.Group, source.Id, own, group.Standing?.Identity));
 
         // Seeds a group if it needs that.
         async Task<RestoreProgress> AdvanceAsync(RestoreMark[] marks, int place)
@@ -116,7 +114,8 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
             RestoreProgress progress = await cluster.FollowAsync(group.Target.Name, mark);
             if (progress is { IsSeeded: false, SeedSilo: { } silo })
             {
-                await BuildAsync(source, group, _steps.Silo(silo), mark);
+                IBackupSilo seed = _steps.Silo(silo);
+                await seed.SeedAsync(await UploadAsync(source, group, seed), mark);
             }
             else if (!progress.IsSeeded)
             {
@@ -151,12 +150,6 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         }
 
         Progress.EndWait();
-    }
-
-    private async Task<bool> BuildAsync(Source source, Work group, IBackupSilo silo, RestoreMark? mark)
-    {
-        await silo.SeedAsync(await UploadAsync(source, group, silo), mark);
-        return true;
     }
 
     /// <returns>The number under which the silo has the state.</returns>

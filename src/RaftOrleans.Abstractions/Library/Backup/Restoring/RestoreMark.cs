@@ -69,8 +69,8 @@ internal sealed record GroupStanding(string StateMachine, long Identity, Restore
 /// <param name="Replaces">The identity of the group that the restore has looked at; null if it was missing.</param>
 internal sealed record RestoreOrder(GroupSpecification Group, Guid Backup, Guid Run, long? Replaces)
 {
-    /// <summary>Whether the caller says when all its groups are done. One from before <see cref="ClusterVersions.Limits"/> does not.</summary>
-    public bool KeepsEarlier { get; init; }
+    /// <summary>A control of 0.6.0 keeps the earlier data only if the order says so.</summary>
+    public bool KeepsEarlier { get; init; } = true;
 
     /// <summary>Whether the control has still to carry it out. An order may arrive twice, or long after its restore has ended.</summary>
     /// <exception cref="LabException">The group is another one by now.</exception>

@@ -1,11 +1,11 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The caller's side of one backup: it cuts all groups, and streams their images into an archive.</summary>
-internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, BackupRules rules, CancellationToken cancellationToken)
+internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, CancellationToken cancellationToken)
 {
     private static readonly TimeSpan KeepEvery = TimeSpan.FromSeconds(30);
 
-    private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
+    private readonly JobSteps _steps = new(cluster, time, cancellationToken);
     private long _keptAt;
 
     public ByteProgress Progress { get => _steps.Progress; init => _steps.Progress = value; }
