@@ -65,7 +65,8 @@ internal sealed class BackupCommands : ICommandGroup
         }
 
         BackupInfo saved = await CallAsync(run, backups => backups.SaveAsync(path, cancellation), cancellation);
-        return run.Done(Terminal.Clean($"saved {BackupPrinter.Size(saved)} to {path}"), BackupPrinter.Document(path, saved));
+        string losses = string.Concat(saved.Losses.Select(static loss => $"; {loss}"));
+        return run.Done(Terminal.Clean($"saved {BackupPrinter.Size(saved)} to {path}{losses}"), BackupPrinter.Document(path, saved));
     }
 
     private async Task<int> InspectAsync(Invocation run, CancellationToken cancellation)

@@ -86,9 +86,19 @@ internal sealed partial class BackupSchedule(
         string path = Path.Combine(directory, Prefix + ages.NextName.ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
         BackupInfo saved = await backups.SaveAsync(path, stop);
         Look(directory, ages);
-        LogSaved(saved.Groups.Count, path);
-        foreach (SavedFile old in Saved(directory).SkipLast(_options.Keep))
+        string losses = string.Concat(saved.Losses.Select(static loss => $"; {loss}"));
+        LogSaved(saved.Groups.Count, path, losses);
+
+        // The last whole backup may be the last copy of a withdrawn group.
+        bool keepsWhole = saved.Losses.Count > 0;
+        foreach (SavedFile old in Saved(directory).SkipLast(_options.Keep).Reverse())
         {
+            if (keepsWhole && (await BackupInfo.InspectAsync(old.Path, stop)).Losses is [])
+            {
+                keepsWhole = false;
+                continue;
+            }
+
             DiskSync.Delete(old.Path);
         }
     }
@@ -118,8 +128,8 @@ internal sealed partial class BackupSchedule(
         orderby time
         select new SavedFile(path, time);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Saved a backup of {Groups} group(s) to {Path}")]
-    private partial void LogSaved(int groups, string path);
+    [LoggerMessage(Level = LogLevel.Information, Message = "Saved a backup of {Groups} group(s) to {Path}{Losses}")]
+    private partial void LogSaved(int groups, string path, string losses);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The backup into {Directory} has failed, and will be retried: {Reason}")]
     private partial void LogFailed(string directory, string reason);

@@ -5,6 +5,9 @@ internal sealed class GrainBackupCluster(IGrainFactory grains, TimeProvider time
 {
     private readonly string _job = Guid.NewGuid().ToString("N");
 
+    public async Task<IReadOnlyList<string>> FindWithdrawnAsync() =>
+        (await CallAsync(grains.GetGrain<ISurveyGrain>(0).GetReport(), "the cluster")).WithdrawnGroups;
+
     public Task<BackupSite> DescribeAsync() => CallAsync(grains.GetGrain<ISurveyGrain>(0).DescribeForBackup(), "the cluster");
 
     public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken);

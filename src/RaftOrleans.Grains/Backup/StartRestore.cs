@@ -206,6 +206,6 @@ internal sealed partial class StartRestore(
     private partial void LogRefused(string archive, string reason);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =
-        "The restored data may be incomplete. Its recovery lists {Count} loss(es), first: {First}. See raft backup inspect {Archive}")]
+        "The restored data may be incomplete. Its backup lists {Count} loss(es), first: {First}. See raft backup inspect {Archive}")]
     private partial void LogLosses(int count, string first, string archive);
 }

@@ -43,22 +43,30 @@ internal static class ClusterChecks
 
             ClusterSilo[] needed = [.. report.Silos.Where(static silo => silo.StopWarning is not null)];
             string warnings = string.Join("; ", needed.Select(static silo => $"silo '{silo.Name}': {silo.StopWarning}"));
-            return Array.Exists(needed, silo => silo.Name == local.Name && silo.StopRisksData)
+            return Array.Exists(needed, silo => silo.Name == local.Name && silo.HoldsRollout)
                 ? HealthCheckResult.Degraded($"other silos need this one; {warnings}")
                 : HealthCheckResult.Healthy(needed.Length == 0 ? "the next silo may be stopped" : $"this silo may be stopped; {warnings}");
         }
     }
 
-    /// <summary>It asks no other silo. A group without a majority does not count while others have one, because no other silo would serve better.</summary>
+    /// <summary>It waits for no other silo.</summary>
+    /// <remarks>A group without a majority does not count while others have one, because no other silo would serve better.</remarks>
     private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes, StartStages start, [Clock] TimeProvider time) : IHealthCheck
     {
         private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(2);
         private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
 
-        private bool IsCutOff => nodes.All.Max(static node => node.KnowsLeader) == false;
+        private bool IsCutOff => nodes.All.Max(static node => node.KnowsLeader) == false
+            && nodes.All.Any(node => node.KnowsLeader == false && watch.FindLackOfSilos(node.Group) is null);
 
         public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
         {
+            if (IsCutOff)
+            {
+                // This silo may be the first of a rollout to have the state machine of a withdrawn group again.
+                watch.SurveyAsync().Ignore();
+            }
+
             for (TimeSpan waited = TimeSpan.Zero; watch.IsActive && IsCutOff && waited < ElectionTime; waited += LookAgainAfter)
             {
                 await Task.Delay(LookAgainAfter, time, cancellationToken);

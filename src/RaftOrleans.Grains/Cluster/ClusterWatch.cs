@@ -10,11 +10,16 @@ internal sealed class ClusterWatch(
     SiloPosts posts,
     ISiloStatusOracle silos,
     IGrainFactory grains,
+    StartStages stages,
+    GroupRecords records,
     IServiceProvider services,
     [Clock] TimeProvider time)
 {
     /// <summary>A silo that takes longer to answer counts as away.</summary>
     public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
+
+    /// <summary>How many records a survey reads. During a restart of all silos, a thousand groups may have no node yet.</summary>
+    private const int MaxRecords = 32;
 
     private readonly Lock _lock = new();
     private Task<ClusterView>? _running;
@@ -28,10 +33,15 @@ internal sealed class ClusterWatch(
     /// <summary>Whether this silo takes part in the cluster. Before and after that, it can call no other.</summary>
     public bool IsActive => silos.CurrentStatus == SiloStatus.Active;
 
-    /// <summary>The registered groups that this silo has not found or created yet.</summary>
-    public IEnumerable<string> Missing => services.GetServices<GroupSpecification>()
-        .Select(static group => group.Name)
-        .Where(name => !services.GetRequiredService<StartStages>().WhenCreated(name).IsCompletedSuccessfully);
+    /// <summary>The registered groups that this silo has not found, created or postponed yet.</summary>
+    public IEnumerable<string> Missing =>
+        Registered.Where(name => !stages.IsPostponed(name) && !stages.WhenCreated(name).IsCompletedSuccessfully);
+
+    private IEnumerable<string> Registered => services.GetServices<GroupSpecification>().Select(static group => group.Name);
+
+    /// <summary>Why a group cannot serve until more silos have its state machine, as of the last survey; null for other groups.</summary>
+    public string? FindLackOfSilos(string group) =>
+        Latest?.Find(group) is { Hosts.IsWithdrawn: true } found ? found.Trouble(mustSurviveLoss: false) : stages.WhyPostponed(group);
 
     /// <summary>The result of a survey that begins after this call. Callers at the same time share it.</summary>
     public Task<ClusterView> SurveyAsync()
@@ -47,7 +57,7 @@ internal sealed class ClusterWatch(
 
     /// <returns>Null if there is no answer in time.</returns>
     private async Task<T?> AskAsync<T>(Func<Task<T>> question)
-        where T : class
+        where T : class?
     {
         try
         {
@@ -85,27 +95,35 @@ internal sealed class ClusterWatch(
         SiloAddress[] present = [.. silos.GetActiveSilos().Except(links.Absent.Select(static link => link.Address))];
         SiloReport[] reports = [.. (await Task.WhenAll(present.Select(AskSiloAsync))).OfType<SiloReport>()];
         IEnumerable<string> reported = reports.SelectMany(static report => report.Nodes, static (_, node) => node.Group);
-        ClusterView view = ViewOf(groups ?? _groups.Union(reported, StringComparer.Ordinal));
-        if (groups is not null && view.Groups.Any(static group => !group.HasMajority) && await AskAsync(grains.GetDirectory().GetLastingGroups) is { } later)
+        ClusterView view = View([.. groups ?? _groups.Union(reported, StringComparer.Ordinal), .. missing], reports, doubt);
+        if (groups is null || view.Groups.All(static group => group.HasMajority))
         {
-            // A group may have been deleted meanwhile.
-            view = ViewOf(groups.Intersect(later, StringComparer.Ordinal));
+            return view;
         }
 
-        return view;
+        // A group may have been deleted meanwhile, or have left with the silos of a release that was rolled back.
+        Task<Dictionary<string, string?>> machines = ReadMachinesAsync(groups.Except(reported).Except(Registered));
+        IReadOnlyList<string> later = await AskAsync(grains.GetDirectory().GetLastingGroups) ?? groups;
+        return View([.. groups.Intersect(later, StringComparer.Ordinal), .. missing], reports, doubt, await machines);
+    }
 
-        ClusterView ViewOf(IEnumerable<string> listed) => View([.. listed, .. missing], reports, doubt);
+    private async Task<Dictionary<string, string?>> ReadMachinesAsync(IEnumerable<string> groups)
+    {
+        return (await Task.WhenAll(groups.Take(MaxRecords).Select(ReadAsync))).ToDictionary(StringComparer.Ordinal);
+
+        async Task<(string, string?)> ReadAsync(string group) =>
+            (group, await AskAsync(async () => (await records.DescribeAsync(group)).Group?.StateMachine));
     }
 
     private Task<SiloReport?> AskSiloAsync(SiloAddress silo) => AskAsync<SiloReport>(silo.Equals(silos.SiloAddress) ? local.ReportAsync : posts.Of(silo).Report);
 
-    private ClusterView View(IEnumerable<string> groups, SiloReport[] reports, string? doubt)
+    private ClusterView View(IEnumerable<string> groups, SiloReport[] reports, string? doubt, Dictionary<string, string?>? machines = null)
     {
         string[] founders = local.Founders is null ? [] : [ClusterView.Founders];
-        return new ClusterView([.. founders.Union(groups, StringComparer.Ordinal)], nodes.ActiveSilos, reports, _keeper)
+        return new ClusterView([.. founders.Union(groups, StringComparer.Ordinal)], nodes.ActiveSilos, reports, _keeper, machines: machines)
         {
             Doubt = doubt,
-            KeepsSpread = local.KeepsSpread,
+            KeepsSpread = reports.Select(static report => report.Silo).Append(local.Traits).Any(static silo => silo.KeepsSpread == true),
         };
     }
 }

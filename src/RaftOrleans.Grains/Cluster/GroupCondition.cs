@@ -79,6 +79,12 @@ internal sealed class GroupHealthCheck(IRaftGroup group, TimeProvider time, stri
         ClusterView? cluster = watch is null ? null : await watch.SurveyAsync().WaitAsync(cancellationToken);
         SurveyedGroup? surveyed = cluster?.Find(group.Name);
 
+        // A rollout that waited for this check would never bring the state machine to the other silos.
+        if (watch?.FindLackOfSilos(group.Name) is { } lack)
+        {
+            return HealthCheckResult.Degraded(lack);
+        }
+
         if (surveyed is { Leader.IsNone: true } && cluster!.Report.GroupsInTrouble > SearchBudget.MaxExplained)
         {
             return new HealthCheckResult(context.Registration.FailureStatus, $"it has no leader; {cluster.Report.Summary}");

@@ -19,6 +19,7 @@ internal sealed class LocalSilo(
     {
         Versions = options.Value.Versions,
         Engine = options.Value.Engine.ToString(),
+        KeepsSpread = options.Value.Silos >= 3,
     };
 
     /// <summary>With what changes while the silo runs.</summary>
@@ -29,9 +30,6 @@ internal sealed class LocalSilo(
         HasSeat = Founders?.Node is not null,
         Machines = [.. machines.Names.Where(static name => !StateMachineRegistry.IsBuiltIn(name))],
     };
-
-    /// <inheritdoc cref="ClusterView.KeepsSpread"/>
-    public bool KeepsSpread => options.Value.Silos >= 3;
 
     public SiloHosts Hosts => services.GetRequiredService<SiloHosts>();
 

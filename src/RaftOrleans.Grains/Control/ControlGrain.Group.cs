@@ -78,7 +78,14 @@ internal sealed partial class ControlGrain
         await _announced;
 
         // An early caller may have activated a node, which then has learned that its group does not exist, or is on the wrong silo.
-        await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Start(State.Identity), isRepeatable: true))));
+        await Task.WhenAll(Members.Select(async node =>
+        {
+            // A node on a silo that is away starts when that returns.
+            if (await Control.FindMissingHomeAsync(node) is null)
+            {
+                await _nodes.AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Start(State.Identity), isRepeatable: true));
+            }
+        }));
     }
 
     public async Task Delete()

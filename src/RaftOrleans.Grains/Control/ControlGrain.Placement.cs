@@ -26,7 +26,7 @@ internal sealed partial class ControlGrain
         bool isKnown = _places.TryGetValue(node.Number, out string? place);
         if (State.Exists && silos.Count > 0 && !(isKnown && silos.Contains(place)))
         {
-            place = _places[node.Number] = hosts.BestFor(_name, _places.Values);
+            place = _places[node.Number] = hosts.BestFor(_name, _places.Values)!;
         }
 
         // A silo may be lost and back between two looks, and the caller that places the node may not know of the silo yet and take
@@ -40,7 +40,7 @@ internal sealed partial class ControlGrain
     private HostList FindHosts()
     {
         HostList all = _nodes.Hosts.Known;
-        return State.Group is { } group && all.Possible(group.StateMachine, KeeperRules.Correct) is { Names.Count: > 0 } fit ? fit : all;
+        return State.Group is { } group && all.Possible(group.StateMachine) is { Names.Count: > 0 } fit ? fit : all;
     }
 
     /// <summary>Moves one node without a home away from a silo that takes none, or from the one with the most.</summary>
@@ -76,7 +76,7 @@ internal sealed partial class ControlGrain
                 _places[node.Id.Number] = node.Silo!;
             }
 
-            string emptiest = hosts.BestFor(_name, _places.Values);
+            string emptiest = hosts.BestFor(_name, _places.Values)!;
             IGrouping<string?, NodeStatus> fullest = status.Nodes.GroupBy(node => node.Silo).MaxBy(nodes => (!silos.Contains(nodes.Key), nodes.Count()))!;
             if (silos.Contains(fullest.Key) && fullest.Count() - status.Nodes.Count(node => node.Silo == emptiest) <= 1)
             {

@@ -79,6 +79,11 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     public async Task<RestoreMark> BeginRestore(RestoreOrder order)
     {
         order.Group.Validate().ThrowIfAny();
+        if (!_names.All.Contains(order.Group.Name))
+        {
+            await RequireHostAsync(order.Group);
+        }
+
         RestoreMark? mark = null;
         await ChangeAsync(
             order.Group.Name, control => BeginLifeAsync(order.Group.Name, control, async () => mark = await control.BeginRestore(order)));
@@ -136,12 +141,11 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
             _machines.Create(group.StateMachine);
         }
 
-        if (hosts.Known.Possible(group.StateMachine, KeeperRules.Correct).Names.Count == 0 && !_names.All.Contains(group.Name))
+        // A name that is listed without a group would fail health and backups.
+        if (!_names.All.Contains(group.Name))
         {
-            throw new LabException(
-                LabFailure.Unavailable,
-                $"group '{group.Name}' cannot be created, because no silo that holds nodes has the state machine '{group.StateMachine}';"
-                    + " register it on those silos");
+            await hosts.RefreshAsync();
+            hosts.RequireRoom(group);
         }
     }
 

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Which silos take new nodes, with their zones and state machines, as far as this silo knows.</summary>
 /// <remarks>The keeper corrects a placement that was made without news.</remarks>
-internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains, [Clock] TimeProvider time)
+internal sealed class SiloHosts(
+    SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains, IOptions<RaftGrainsOptions> options,
+    [Clock] TimeProvider time)
 {
     private static readonly TimeSpan AskWithin = TimeSpan.FromSeconds(1);
 
@@ -17,6 +20,7 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     private readonly Lock _lock = new();
     private volatile ImmutableDictionary<SiloAddress, SiloTraits> _traits = ImmutableDictionary<SiloAddress, SiloTraits>.Empty;
     private volatile ImmutableDictionary<string, SiloMark> _marks = ImmutableDictionary<string, SiloMark>.Empty;
+    private volatile string[] _needed = [];
     private Task _refreshing = Task.CompletedTask;
     private (SiloAddress[] Active, TimeSpan ValidUntil) _known = ([], TimeSpan.Zero);
 
@@ -25,7 +29,13 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         : nodes.ActiveSilos.Where(name => !_marks.ContainsKey(name) && !Traits.Any(silo => silo.Name == name && !silo.HoldsNodes)).ToList() is [_, ..] hosts ? hosts
         : nodes.ActiveSilos;
 
-    public HostList Known => new(Names, Traits);
+    /// <remarks>Only the disk of a node with a home is lost with its silo.</remarks>
+    public HostList Known => new(Names, Traits)
+    {
+        KeepsSpread = options.Value.Placement == NodePlacement.Home
+            && (options.Value.Silos >= 3 || Traits.Any(static silo => silo.KeepsSpread == true)),
+        Away = [.. _needed.Except(nodes.ActiveSilos).Except(_marks.Keys)],
+    };
 
     private IEnumerable<SiloTraits> Traits => _traits.Values;
 
@@ -65,6 +75,10 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         bool Has(SiloAddress silo) => _traits.GetValueOrDefault(silo)?.Has(machine) == true;
     }
 
+    /// <summary>Tries the placement that the control of a new group will make.</summary>
+    /// <exception cref="LabException">The group must wait for more silos.</exception>
+    public void RequireRoom(GroupSpecification group) => Known.WithFirstHomes(new GroupRecord { Group = group });
+
     public void ForgetMarks() => Expire(TimeSpan.Zero);
 
     private void Expire(TimeSpan after)
@@ -92,8 +106,14 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
             _traits = _traits.RemoveRange(_traits.Keys.Except(silos.GetActiveSilos()));
         }
 
-        _marks = keeper.IsCompletedSuccessfully ? (await keeper).Roster.Marks : _marks;
-        if (!all.IsCompletedSuccessfully)
+        if (keeper.IsCompletedSuccessfully)
+        {
+            KeeperReport report = await keeper;
+            (_marks, _needed) = (report.Roster.Marks, [.. report.AwayFor.Keys.Union(report.Roster.Seats.Values)]);
+        }
+
+        // The keeper may not have missed a silo yet.
+        if (!all.IsCompletedSuccessfully || active.Length < options.Value.Silos)
         {
             Expire(AskWithin);
         }

@@ -12,7 +12,6 @@ internal sealed partial class GroupMaker(
     IEnumerable<GroupSpecification> specifications,
     GroupRecords records,
     SiloHosts hosts,
-    StateMachineRegistry machines,
     SiloGate gate,
     GroupFit fit,
     StartStages stages,
@@ -83,6 +82,12 @@ internal sealed partial class GroupMaker(
         {
             if (!await ExistsAsync(group.Name, stop))
             {
+                GroupSpecification wanted = options.Value.GroupKeys.ApplyTo(group);
+                if (!await MayPlaceAsync(wanted))
+                {
+                    return false;
+                }
+
                 if (!await restore.MayCreateGroupsAsync(stop) || !await fit.MayCreateAsync(group.Name, stop))
                 {
                     stages.Obstacles[group.Name] = restore.HasEnoughSilos
@@ -91,7 +96,7 @@ internal sealed partial class GroupMaker(
                     return false;
                 }
 
-                await groups.CreateGroupAsync(options.Value.GroupKeys.ApplyTo(group), stop);
+                await groups.CreateGroupAsync(wanted, stop);
             }
 
             stages.Created(group.Name).TrySetResult();
@@ -99,12 +104,6 @@ internal sealed partial class GroupMaker(
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Invalid)
         {
-            if (await MayBeUnknownToListAsync(group))
-            {
-                stages.Obstacles[group.Name] = $"the silo with the list of groups says: {failure.Message}; upgrade the other silos";
-                return false;
-            }
-
             LogInvalid(group.Name, failure.Message);
             stages.Created(group.Name).TrySetException(failure);
             return true;
@@ -130,10 +129,30 @@ internal sealed partial class GroupMaker(
         }
     }
 
-    /// <summary>In an earlier program, the list of groups refuses a state machine that its own silo lacks.</summary>
-    private async Task<bool> MayBeUnknownToListAsync(GroupSpecification group) =>
-        machines.Names.Contains(group.StateMachine) && options.Value.GroupKeys.ApplyTo(group).Validate().Count == 0
-        && await hosts.LearnAsync(group.StateMachine) && hosts.Known.Traits.Any(silo => silo.Has(group.StateMachine) is null);
+    /// <summary>Postpones a group whose state machine too few silos have. They may get it only after this silo has become ready.</summary>
+    private async Task<bool> MayPlaceAsync(GroupSpecification group)
+    {
+        try
+        {
+            // The list of groups rejects a state machine that no silo has.
+            if (!StateMachineRegistry.IsBuiltIn(group.StateMachine) && await hosts.LearnAsync(group.StateMachine))
+            {
+                hosts.RequireRoom(group);
+            }
+
+            return true;
+        }
+        catch (LabException lack)
+        {
+            stages.Obstacles[group.Name] = lack.Message;
+            if (hosts.Known.Lacking(group.StateMachine).Length > 0 && stages.Postpone(group.Name))
+            {
+                LogPostponed(group.Name, lack.Message);
+            }
+
+            return false;
+        }
+    }
 
     private async Task<bool> ExistsAsync(string group, CancellationToken stop)
     {
@@ -149,6 +168,9 @@ internal sealed partial class GroupMaker(
         (GroupSpecification? found, _) = await GrainCall.Run(records.DescribeAsync(group), $"the control of group '{group}'", Time, stop);
         return _existed[group] = found is not null;
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The calls of group '{Group}' wait for its creation, because {Reason}")]
+    private partial void LogPostponed(string group, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Group '{Group}' cannot be created: {Reason}")]
     private partial void LogInvalid(string group, string reason);

@@ -55,7 +55,8 @@ internal sealed class StepWatch(IEnumerable<GroupSpecification> groups, ILogger<
 
     private string? FindMissingGroup()
     {
-        if (stages is null || groups.FirstOrDefault(group => !stages.WhenCreated(group.Name).IsCompleted) is not { Name: var missing })
+        if (stages is null || groups.Select(static group => group.Name)
+            .FirstOrDefault(group => !stages.WhenCreated(group).IsCompleted && !stages.IsPostponed(group)) is not { } missing)
         {
             return null;
         }

@@ -25,6 +25,11 @@ internal sealed partial class NodeServer
         Level = LogLevel.Error, Message = "Node {Node} of group '{Group}' cannot write and stalls until it can: {Reason}")]
     private partial void LogWithoutDisk(string group, NodeId node, string reason);
 
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "This silo lacks the state machine '{Machine}', so its nodes of group '{Group}' keep their data and do not run")]
+    private partial void LogWithoutMachine(string group, string machine);
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} of group '{Group}' can write again and runs")]
     private partial void LogHasDisk(string group, NodeId node);
 

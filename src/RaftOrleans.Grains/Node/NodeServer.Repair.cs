@@ -29,6 +29,7 @@ internal sealed partial class NodeServer
         return report with
         {
             Machine = environment.Group.StateMachine,
+            GroupSize = _places is { } places ? places.Homes.Length - places.Vacant.Length : 0,
             HasFaults = environment.Network.HasFaults,
             Problem = report.Problem ?? _life.Loop,
         };

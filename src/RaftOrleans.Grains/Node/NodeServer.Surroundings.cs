@@ -57,7 +57,12 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
     public Task OpenAsync(Task diskIdle)
     {
-        NodeProcess process = _process = new(_environment!, NewStorage(_environment!.Disk.IsCorrupt), OnProcessFailed)
+        if (!_machines.Names.Contains(_environment!.Group.StateMachine))
+        {
+            throw new MissingMachineException(_environment.Group.StateMachine);
+        }
+
+        NodeProcess process = _process = new(_environment, NewStorage(_environment.Disk.IsCorrupt), OnProcessFailed)
         {
             InitialState = _hasOpened || _environment.Group.ExactSeed is null
                 ? null
@@ -158,6 +163,13 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
                 _grain.Leave();
                 break;
             case { Error: NoTurnsException }:
+                break;
+            case { Error: MissingMachineException }:
+                if (_neighbours.NoteMissingMachine(_group))
+                {
+                    LogWithoutMachine(_group, _environment!.Group.StateMachine);
+                }
+
                 break;
             case { Stop: NodeStop.DiskLost } when HasHome:
                 LogDiskLost(_group, _id, failure.Error.Message);

@@ -215,6 +215,8 @@ public sealed class EarlierDataTests
 
     private sealed class EndingCaller(IBackupCluster calls, string? lastGroup) : IBackupCluster
     {
+        public Task<IReadOnlyList<string>> FindWithdrawnAsync() => calls.FindWithdrawnAsync();
+
         public Task<BackupSite> DescribeAsync() => calls.DescribeAsync();
 
         public IBackupSilo Silo(string address) => calls.Silo(address);

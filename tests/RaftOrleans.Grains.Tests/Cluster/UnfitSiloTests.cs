@@ -63,16 +63,44 @@ public sealed class UnfitSiloTests : IAsyncLifetime
     {
         await _cluster.StartAsync(0);
         await _cluster.StartAsync(1, [.. Fit, ("Raft:HoldsNodes", "false")]);
-        StartStages start = _cluster[1].Get<StartStages>();
-        await _cluster.UntilAsync(
-            () => start.Obstacles.GetValueOrDefault(Group, "").Contains("register it on those silos", StringComparison.Ordinal),
-            "the start names the remedy");
-        await _cluster.UntilHealthAsync(1, RaftHealthChecks.Ready, HealthStatus.Unhealthy, "register it on those silos");
+        await _cluster.UntilHealthAsync(0, RaftHealthChecks.Cluster, HealthStatus.Degraded, "register it on silo 'silo-0'");
+        await _cluster.UntilHealthAsync(1, RaftHealthChecks.Ready, HealthStatus.Healthy);
 
         await _cluster.StartAsync(2, Fit);
 
         Assert.Equal(1, await IncrementAsync(1));
         await _cluster.UntilHealthAsync(0, RaftHealthChecks.Cluster, HealthStatus.Healthy, "on silo 'silo-0'");
+    }
+
+    [Fact]
+    public async Task A_group_that_has_left_with_the_only_silo_of_its_class_holds_up_no_rollout_and_keeps_its_last_scheduled_backup()
+    {
+        string directory = Directory.CreateDirectory(_cluster.PathOf("backups")).FullName;
+        await _cluster.StartAsync(0, [("Raft:Backup:Directory", directory), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "1")]);
+        await _cluster.StartAsync(1, Fit);
+        Assert.Equal(1, await IncrementAsync(1));
+        await UntilSavedAsync(2);
+
+        await _cluster.StopAsync(1);
+
+        await _cluster.UntilAsync(static report => report is { MayStopSilo: true, WithdrawnGroups: [Group] }, "the group is withdrawn");
+        await UntilSavedAsync(3);
+        await _cluster.StopAsync(0);
+        BackupInfo[] kept = await Task.WhenAll(Saved().Select(static path => BackupInfo.InspectAsync(path)));
+        Assert.Equal(Group, Assert.Single(kept[0].Groups).Name);
+        Assert.Contains($"group '{Group}' is not saved", Assert.Single(kept[^1].Losses), StringComparison.Ordinal);
+        Assert.InRange(kept.Length, 2, 3);
+
+        string[] Saved() => [.. Directory.GetFiles(directory, "*.backup").Order(StringComparer.Ordinal)];
+
+        async Task UntilSavedAsync(int backups)
+        {
+            for (; backups > 0; backups--)
+            {
+                string? newest = Saved().LastOrDefault();
+                await _cluster.UntilAsync(() => Saved().LastOrDefault() != newest, "another backup is saved");
+            }
+        }
     }
 
     private static void AddSum(HostApplicationBuilder builder)

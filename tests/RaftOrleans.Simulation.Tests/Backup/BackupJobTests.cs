@@ -114,6 +114,8 @@ public sealed class BackupJobTests : IDisposable
         /// <summary>The offset of the image at which silo <c>a</c> dies; -1 for right after the cut.</summary>
         public long? DiesAt { get; init; }
 
+        public Task<IReadOnlyList<string>> FindWithdrawnAsync() => Task.FromResult<IReadOnlyList<string>>([]);
+
         public Task<BackupSite> DescribeAsync() => Task.FromResult(new BackupSite(Guid.NewGuid(), new(_silos), ["g"], [], [], []) { Version = Version });
 
         public IBackupSilo Silo(string address) => this;

@@ -72,6 +72,8 @@ public sealed class LongRestoreTests
 
         public HastyTime Time { get; } = new();
 
+        public Task<IReadOnlyList<string>> FindWithdrawnAsync() => Task.FromResult<IReadOnlyList<string>>([]);
+
         public Task<BackupSite> DescribeAsync() =>
             Task.FromResult(new BackupSite(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []) { Version = VersionRange.Current.Max });
 

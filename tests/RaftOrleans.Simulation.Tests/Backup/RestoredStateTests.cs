@@ -57,11 +57,11 @@ public sealed class RestoredStateTests
     public void An_order_that_arrives_after_a_later_restore_is_refused()
     {
         RestoreOrder order = new(new GroupSpecification { Name = "a" }, Guid.Empty, Run: Guid.NewGuid(), Replaces: 7);
-        NodeId[] members = [new(1, 1)];
+        RestoreMark mark = new(order.Backup, order.Run, Identity: 8, [new(1, 1)], Seed: new(1, 1));
 
         Assert.True(order.IsNewFor(new GroupStanding("", 7, null)));
-        Assert.False(order.IsNewFor(new GroupStanding("", 8, order.MarkFor(members, 8))));
-        Assert.Throws<LabException>(() => order.IsNewFor(new GroupStanding("", 9, (order with { Run = Guid.NewGuid() }).MarkFor(members, 9))));
+        Assert.False(order.IsNewFor(new GroupStanding("", 8, mark)));
+        Assert.Throws<LabException>(() => order.IsNewFor(new GroupStanding("", 9, mark with { Run = Guid.NewGuid() })));
     }
 
     private static GroupImage ImageOf(params string[] documents) => GroupImage.Of(new PersistentState(

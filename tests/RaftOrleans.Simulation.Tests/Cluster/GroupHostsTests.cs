@@ -22,12 +22,8 @@ public sealed class GroupHostsTests
     [Theory]
     [InlineData("", "n3 D>C SiloAway")]
     [InlineData("C", "n3 D>E SiloAway")]
-    public void A_silo_that_reports_no_classes_is_tried_and_then_passed_over(string failed, string move) =>
-        Assert.Equal([move], new Reported("ABCDE", "ABD") { Earlier = "C", Failed = failed, Away = "D" }.PlanAfter(Long));
-
-    [Fact]
-    public void The_control_of_an_earlier_program_gets_no_reason_for_which_it_would_replace_a_working_node_in_place() =>
-        Assert.Equal(["n3 A>C SharedZone"], new Reported("AC", "AAA") { Earlier = "C" }.PlanAfter(Long));
+    public void A_silo_on_which_a_new_node_has_failed_is_passed_over(string failed, string move) =>
+        Assert.Equal([move], new Reported("ABCDE", "ABD") { Failed = failed, Away = "D" }.PlanAfter(Long));
 
     [Theory]
     [InlineData("AC", "AAA", "", ClusterHealth.Healthy)]
@@ -43,15 +39,6 @@ public sealed class GroupHostsTests
     }
 
     [Fact]
-    public void Health_names_the_silo_of_an_earlier_program_on_which_a_new_node_has_failed()
-    {
-        ClusterReport report = new Reported("ABC", "AAB") { Earlier = "C", Failed = "C" }.View.Report;
-
-        Assert.True(report.MayStopSilo);
-        Assert.Contains($"{Remedy}, or read the log there", report.Summary, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void A_silo_without_the_class_is_no_problem_beside_enough_others()
     {
         ClusterReport report = new Reported("ABCD", "ABD") { Lacking = "C" }.View.Report;
@@ -61,15 +48,53 @@ public sealed class GroupHostsTests
     }
 
     [Theory]
-    [InlineData("Tally", "ABC", "A")]
-    [InlineData("Tally", "BC", "B")]
-    [InlineData(StateMachineRegistry.Documents, "ABC", "ABC")]
-    public void A_new_group_goes_to_the_silos_that_surely_have_its_class(string machine, string hosts, string chosen)
+    [InlineData("ABC", "ABC", "C", false)]
+    [InlineData("ABC", "AABBC", "C", false)]
+    [InlineData("ABC", "ABC", "BC", true)]
+    [InlineData("ABC", "ABC", "ABC", true)]
+    [InlineData("ABCDE", "ABCDE", "CDE", true)]
+    [InlineData("A", "AAA", "A", true)]
+    public void No_step_of_a_rollback_waits_for_the_class(string silos, string homes, string lacking, bool isWithdrawn)
     {
-        SiloTraits[] traits = [new("A") { Machines = ["Tally"] }, new("B"), new("C") { Machines = [] }];
+        ClusterView view = new Reported(silos, homes) { Lacking = lacking }.View;
 
-        HostList surest = new HostList([.. hosts.Select(static silo => $"{silo}")], traits).Surest(machine, KeeperRules.Correct);
+        Assert.Equal((ClusterHealth.Degraded, true), (view.Report.Health, view.Report.MayStopSilo));
+        Assert.Equal(isWithdrawn ? ["group-0"] : [], view.Report.WithdrawnGroups);
+        Assert.All(view.Report.Silos, silo => Assert.Equal((null, false), (new SiloNeed(view, silo.Name).Reason, silo.HoldsRollout)));
+    }
 
-        Assert.Equal(chosen, string.Concat(surest.Names));
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_rollout_waits_until_a_node_has_moved_to_a_third_silo_with_its_class_unless_maintenance_is_on(bool isInMaintenance)
+    {
+        Reported cluster = new("ABCD", "ABC") { Lacking = "C", Roster = new Roster { IsInMaintenance = isInMaintenance } };
+
+        Assert.Equal(isInMaintenance, cluster.View.Report.MayStopSilo);
+    }
+
+    [Theory]
+    [InlineData("C", "AB", false)]
+    [InlineData("C", "B", false)]
+    [InlineData("BC", "A", true)]
+    [InlineData("CD", "AB", true)]
+    public void A_group_is_not_withdrawn_while_a_silo_has_its_class_and_the_return_of_others_may_give_it_a_majority(
+        string lacking, string away, bool isWithdrawn)
+    {
+        ClusterReport report = new Reported("ABCD", "ABC") { Lacking = lacking, Away = away }.View.Report;
+
+        Assert.Equal((isWithdrawn, !isWithdrawn), (report.WithdrawnGroups.Count > 0, report.Health == ClusterHealth.Unhealthy));
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("C", false)]
+    public void A_withdrawn_group_holds_up_neither_the_version_nor_the_drain_of_another_silo_once_all_its_nodes_report(
+        string away, bool isKnown)
+    {
+        ClusterView view = new Reported("ABCD", "ABC") { Lacking = "ABCD", Away = away }.View;
+
+        Assert.Equal(isKnown, VersionGate.FindCommon(view, GateRules.Correct).Obstacle is null);
+        Assert.Equal((true, !isKnown), (view.Groups[0].MayNeed("A"), view.Groups[0].MayNeed("D")));
     }
 }

@@ -41,9 +41,6 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>The silos whose application lacks the state machine of the groups.</summary>
     public string Lacking { get; init; } = "";
 
-    /// <summary>The silos whose program reports no state machines.</summary>
-    public string Earlier { get; init; } = "";
-
     /// <summary>The silos on which a new member of the first group has just failed.</summary>
     public string Failed { get; init; } = "";
 
@@ -95,7 +92,7 @@ internal sealed class Reported(string silos, params string[] groups)
         {
             HoldsNodes = !Workers.Contains(silo),
             Stop = Stopping.Contains(silo) ? StopStage.Begun : StopStage.Running,
-            Machines = Earlier.Contains(silo) ? null : MachinesOf(silo),
+            Machines = MachinesOf(silo),
         },
         [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])
     {
@@ -104,7 +101,8 @@ internal sealed class Reported(string silos, params string[] groups)
         Unheard = Cut.Contains(silo) ? [.. Cut.Where(other => other != silo).Select(static other => $"{other}")] : [],
     };
 
-    private NodeReport ReportOf(string group, string homes, int place) => new(group, NodeId.Of(place + 1), IsRunning: !Wiped.Contains(homes[place]), Term: 1)
+    private NodeReport ReportOf(string group, string homes, int place) => new(
+        group, NodeId.Of(place + 1), IsRunning: !(Wiped + Lacking).Contains(homes[place]), Term: 1)
     {
         Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
         Membership = Membership.Of(NodesOf(homes, homes.Except(Joining + Learners))) with
@@ -114,7 +112,8 @@ internal sealed class Reported(string silos, params string[] groups)
         },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
-        Machine = group == ClusterView.Founders || Earlier.Contains(homes[place]) ? null : Machine,
+        Machine = group == ClusterView.Founders ? null : Machine,
+        GroupSize = homes.Length,
         StateBytes = StateBytes,
         Followers = place > 0 ? null : [.. homes.Index().Skip(1).Select(home => new FollowerReport(NodeId.Of(home.Index + 1), $"{home.Item}", Behind.Contains(home.Item), false))],
     };

@@ -67,22 +67,18 @@ public sealed class StopPlanTests
     }
 
     [Theory]
-    [InlineData("", "", "", "", "D")]
-    [InlineData("D", "", "", "", "A")]
-    [InlineData("", "D", "", "", "A")]
-    [InlineData("", "", "D", "", "A")]
-    [InlineData("", "", "", "D", "A")]
-    [InlineData("", "", "", "AD", "D")]
-    [InlineData("", "AD", "", "", "A")]
-    public void The_target_is_the_silo_that_is_likeliest_to_work(
-        string lacking, string earlier, string failed, string warned, string target)
+    [InlineData("", "", "", "D")]
+    [InlineData("D", "", "", "A")]
+    [InlineData("", "D", "", "A")]
+    [InlineData("", "", "D", "A")]
+    [InlineData("", "", "AD", "D")]
+    public void The_target_is_the_silo_that_is_likeliest_to_work(string lacking, string failed, string warned, string target)
     {
         Reported cluster = new("ABCD", "ABC")
         {
             Away = "C",
             IsSmall = true,
             Lacking = lacking,
-            Earlier = earlier,
             Failed = failed,
             Warned = warned,
         };

@@ -5,7 +5,8 @@ namespace RaftOrleans;
 /// <summary>Explains why a group does not answer, for timeouts and health checks.</summary>
 internal static class GroupTrouble
 {
-    public const string Missing = "it does not exist; the silos create it at startup, once enough of them are running";
+    public const string Missing =
+        "it does not exist; the silos create it at startup, once enough of them are running and have its state machine";
 
     /// <param name="withLeader">What to say after the leader's name if the group has a leader and a majority.</param>
     public static string Explain(GroupStatus status, string withLeader) => string.Join(

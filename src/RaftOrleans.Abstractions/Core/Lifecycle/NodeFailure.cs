@@ -39,6 +39,9 @@ internal enum NodeVerdict
     Leave,
 }
 
+/// <summary>A node keeps its disk closed, because its silo lacks the state machine. A running silo may still register it.</summary>
+internal sealed class MissingMachineException(string machine) : Exception($"its silo lacks the state machine '{machine}'");
+
 /// <summary>Why a node has ended by itself, and what follows.</summary>
 /// <param name="Stop">What its control is told.</param>
 internal sealed record NodeFailure(Exception Error, NodeVerdict Verdict, NodeStop Stop = NodeStop.None)

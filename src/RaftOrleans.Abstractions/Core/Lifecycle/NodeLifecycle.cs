@@ -200,7 +200,8 @@ internal sealed class NodeLifecycle<TAnswer>(string name, INodeSurroundings<TAns
     public void Fail(Exception error, FailureSource source)
     {
         NodeFailure failure = rules.Judge(error, source);
-        bool isRepeated = failure.Verdict == NodeVerdict.Refill && Failure?.Verdict == NodeVerdict.Refill;
+        bool isRepeated = (failure.Verdict == NodeVerdict.Refill && Failure?.Verdict == NodeVerdict.Refill)
+            || (error is MissingMachineException && Failure?.Error is MissingMachineException);
         Func<Task>? evidence = failure.Verdict == NodeVerdict.HandOver ? surroundings.TakeEvidence() : null;
         IRefillSite? site = failure.Verdict == NodeVerdict.Refill ? surroundings.NewRefillSite() : null;
         if (Phase == NodePhase.Running && failure.Verdict is NodeVerdict.Retry or NodeVerdict.Refill)

@@ -6,6 +6,9 @@ internal interface IBackupCluster
 {
     Task<BackupSite> DescribeAsync();
 
+    /// <inheritdoc cref="ClusterReport.WithdrawnGroups"/>
+    Task<IReadOnlyList<string>> FindWithdrawnAsync();
+
     /// <summary>The silo at an address of <see cref="BackupSite.Silos"/>. It may have stopped since.</summary>
     IBackupSilo Silo(string address);
 

@@ -6,6 +6,7 @@ namespace RaftOrleans;
 public interface IRaftBackup
 {
     /// <summary>Saves a backup. The file appears, or replaces an older one, only when it is complete. If a silo fails meanwhile, the backup starts again.</summary>
+    /// <remarks>It leaves out <see cref="ClusterReport.WithdrawnGroups"/>, and names them in <see cref="BackupInfo.Losses"/>.</remarks>
     /// <exception cref="LabException">A group has no leader, silos fail for a minute, or the cluster has not finished its upgrade.</exception>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
@@ -51,7 +52,7 @@ public sealed record BackupInfo(Guid Id, Guid Cluster, DateTimeOffset Time, IRea
     /// <summary>Whether it was made from surviving files. Its groups may then end at different moments, and lack writes from before <see cref="Time"/>.</summary>
     public bool IsRecovered => Cluster == Guid.Empty;
 
-    /// <summary>What the recovery that wrote it has listed as lost or stale. The words may change.</summary>
+    /// <summary>The withdrawn groups that it lacks, or what its recovery has listed as lost or stale. The words may change.</summary>
     public IReadOnlyList<string> Losses { get; init; } = [];
 
     /// <summary>Verifies every byte of a backup. It needs no cluster.</summary>

@@ -15,7 +15,7 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
     private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>An election is over before this, and is not worth a report.</summary>
+    /// <summary>An election is over before this, and is not worth a report or another survey.</summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(10);
 
     private readonly SortedSet<string> _used = new(StringComparer.Ordinal);
@@ -28,6 +28,9 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
     /// <summary>The latest description of the cluster.</summary>
     public BackupSite Site { get; private set; } = null!;
 
+    /// <inheritdoc cref="ClusterReport.WithdrawnGroups"/>
+    public IReadOnlyList<string> Withdrawn { get; private set; } = [];
+
     /// <summary>How long the latest cut could hold the commits.</summary>
     public TimeSpan Hold { get; private set; }
 
@@ -39,6 +42,11 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
             try
             {
                 cancellationToken.ThrowIfCancellationRequested();
+                if (Site is null || (failingSince is { } since && time.GetElapsedTime(since) >= ReportAfter))
+                {
+                    Withdrawn = await cluster.FindWithdrawnAsync();
+                }
+
                 Site = Site is null || failingSince is not null ? await DescribeAsync() : Site;
                 T result = await step();
                 if (failingSince is not null)

@@ -17,7 +17,7 @@ public sealed record ClusterReport
     /// <summary>How many more silos can be lost, whichever they are, before a group stops.</summary>
     public int LossesSurvived { get; init; }
 
-    /// <summary>Whether a rollout may stop the next silo: all groups survive that, or are complete and too small ever to survive it.</summary>
+    /// <summary>Whether a rollout may stop the next silo: all groups survive that, or no wait would let them survive it.</summary>
     /// <remarks>In the second case, see <see cref="ClusterSilo.StopWarning"/>.</remarks>
     public bool MayStopSilo { get; init; }
 
@@ -36,8 +36,11 @@ public sealed record ClusterReport
     /// <summary>The number of groups that lack something.</summary>
     public int GroupsInTrouble { get; init; }
 
-    /// <summary>The number of groups without a leader.</summary>
+    /// <summary>The number of groups without a leader, apart from <see cref="WithdrawnGroups"/>.</summary>
     public int GroupsWithoutLeader { get; init; }
+
+    /// <summary>The groups that keep their data but cannot serve, because too few running silos have their state machine.</summary>
+    public IReadOnlyList<string> WithdrawnGroups { get; init; } = [];
 
     /// <summary>The number of groups that report a difference between their copies.</summary>
     public int GroupsThatDiffer { get; init; }
@@ -70,7 +73,7 @@ public enum ClusterHealth
     /// <summary>All groups have all their nodes. With three or more silos, they survive the loss of one.</summary>
     Healthy,
 
-    /// <summary>All groups have a majority, but something is missing or near a limit.</summary>
+    /// <summary>All groups have a majority or are withdrawn, but something is missing or near a limit.</summary>
     Degraded,
 
     /// <summary>A group has no majority.</summary>
@@ -117,8 +120,8 @@ public sealed record ClusterSilo(string Name)
     /// <summary>What its orderly stop would take from the other silos, however long a rollout waits, with the remedy; or null.</summary>
     public string? StopWarning { get; init; }
 
-    /// <inheritdoc cref="StopPlan.RisksData"/>
-    internal bool StopRisksData { get; init; }
+    /// <inheritdoc cref="StopPlan.HoldsRollout"/>
+    internal bool HoldsRollout { get; init; }
 }
 
 /// <summary>Whether a silo takes nodes.</summary>

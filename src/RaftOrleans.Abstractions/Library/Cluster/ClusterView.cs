@@ -11,15 +11,16 @@ internal sealed class ClusterView
 
     private readonly SortedDictionary<string, SiloReport> _reports = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SurveyedGroup> _byName = new(StringComparer.Ordinal);
-    private readonly IReadOnlyList<string> _active;
     private ClusterReport? _report;
     private string[]? _hosts;
 
     /// <param name="groups">The groups that exist.</param>
-    /// <param name="active">The silos that Orleans counts as active, whether or not they have answered.</param>
-    public ClusterView(IReadOnlyList<string> groups, IReadOnlyList<string> active, IEnumerable<SiloReport> reports, KeeperReport keeper, KeeperRules? rules = null)
+    /// <param name="machines">The state machines of groups without a node that reports.</param>
+    public ClusterView(
+        IReadOnlyList<string> groups, IReadOnlyList<string> active, IEnumerable<SiloReport> reports, KeeperReport keeper,
+        KeeperRules? rules = null, IReadOnlyDictionary<string, string?>? machines = null)
     {
-        (_active, Keeper, Rules) = (active, keeper, rules ?? KeeperRules.Correct);
+        (Active, Keeper, Rules) = (active, keeper, rules ?? KeeperRules.Correct);
         foreach (SiloReport report in reports)
         {
             _reports[report.Silo.Name] = report;
@@ -28,7 +29,8 @@ internal sealed class ClusterView
         ILookup<string, (string Silo, NodeReport Node)> nodes = _reports.Values
             .SelectMany(static report => report.Nodes, static (report, node) => (Silo: report.Silo.Name, Node: node))
             .ToLookup(static one => one.Node.Group, StringComparer.Ordinal);
-        Groups = [.. groups.Select(name => _byName[name] = new SurveyedGroup(name, [.. nodes[name]], this))];
+        Groups = [.. groups.Select(name =>
+            _byName[name] = new SurveyedGroup(name, [.. nodes[name]], this, machines?.GetValueOrDefault(name)))];
         Silos = [.. Groups.SelectMany(static group => group.Members, static (_, member) => member.Silo).OfType<string>()
             .Union(active, StringComparer.Ordinal).Union(_reports.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
@@ -38,6 +40,9 @@ internal sealed class ClusterView
     public KeeperRules Rules { get; }
 
     public IReadOnlyList<SurveyedGroup> Groups { get; }
+
+    /// <summary>The silos that Orleans counts as active, whether or not they have answered.</summary>
+    public IReadOnlyList<string> Active { get; }
 
     /// <summary>The silos that are active or have members, in order.</summary>
     public IReadOnlyList<string> Silos { get; }
@@ -73,7 +78,7 @@ internal sealed class ClusterView
 
     public bool IsStopping(string silo) => _reports.GetValueOrDefault(silo) is { } report && Rules.IsStopping(report.Silo.Stop);
 
-    public bool IsActive(string silo) => HasAnswered(silo) || _active.Contains(silo, StringComparer.Ordinal);
+    public bool IsActive(string silo) => HasAnswered(silo) || Active.Contains(silo, StringComparer.Ordinal);
 
     /// <summary>Whether a silo has reported that it does not hear another one. False for a silo without a report.</summary>
     public bool CannotReach(string silo, string other) =>
@@ -94,11 +99,13 @@ internal sealed class ClusterView
             isNeeded: Groups.Any(group => group.MayNeed(silo)),
             hasLeaders: Groups.Any(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)));
 
-    /// <summary>No stop waits for a redundancy that a group can never have. A silo whose drain has not ended can still give it.</summary>
+    /// <summary>No stop waits for a redundancy that no wait can bring. A silo whose drain has not ended can still give it.</summary>
     public bool IsTooSmallForLoss(SurveyedGroup group)
     {
         _hosts ??= [.. Silos.Where(silo => MarkOf(silo) != SiloMark.HoldsNone && !MayGo(silo))];
-        return group.IsComplete && group.IsSettled && (group.Voters < 3 || _hosts.Count(silo => !group.Hosts.IsUnfit(silo)) < 3);
+        bool cannotSpread = group.Voters < 3 || _hosts.Count(silo => !group.Hosts.Lacks(silo)) < 3
+            || (Keeper.Roster.IsInMaintenance && group.Hosts.HasWaitingNodes);
+        return group.Hosts.IsWithdrawn || (cannotSpread && group.IsSettled && group.IsCompleteWithout(group.Hosts.Lacks));
     }
 
     private string? WhyNeeded(string silo) => _reports.GetValueOrDefault(silo)?.WhyNeeded;
@@ -119,11 +126,12 @@ internal sealed class ClusterView
         : Keeper.Roster.IsInMaintenance ? Replacement.EndOfMaintenance
         : null;
 
-    private int CountHosts(SurveyedGroup group) => Silos.Count(silo => MarkOf(silo) == SiloMark.None && !group.Hosts.IsUnfit(silo));
+    private int CountHosts(SurveyedGroup group) => Silos.Count(silo => MarkOf(silo) == SiloMark.None && !group.Hosts.Lacks(silo));
 
     /// <summary>Only for groups that lack a silo. The trouble of a crowded group names the remedy itself.</summary>
     private IEnumerable<string> FindMissingMachines() =>
         from view in Groups
+        where !view.Hosts.IsWithdrawn
         where view.Members.Where(static member => member.Runs).DistinctBy(static member => member.Silo).Count() < view.Voters
         let remedy = view.Hosts.Remedy
         where remedy is not null && (TroubleOf(view) is null || WaitOfCrowded(view) is null)
@@ -135,7 +143,7 @@ internal sealed class ClusterView
         IEnumerable<string> links =
             from report in Reports
             from silent in report.Unheard
-            where _active.Contains(silent, StringComparer.Ordinal) && (HasAnswered(silent) || Reports.Any(third => Hears(third, silent)))
+            where Active.Contains(silent, StringComparer.Ordinal) && (HasAnswered(silent) || Reports.Any(third => Hears(third, silent)))
             select string.Join("' and '", new[] { report.Silo.Name, silent }.Order(StringComparer.Ordinal));
         return links.Distinct(StringComparer.Ordinal).Select(static ends =>
             $"the link between the silos '{ends}' is cut, so their grain calls to each other fail: repair it, or stop one of the two");
@@ -166,9 +174,10 @@ internal sealed class ClusterView
         int losses = Doubt is not null ? 0 : Groups.Select(static group => group.LossesSurvived).DefaultIfEmpty(Math.Max(0, _reports.Count - 1)).Min();
         int version = Reports.Select(static report => report.ActiveVersion).DefaultIfEmpty().Max();
         bool mayStop = Doubt is null && Groups.All(group => group.LossesSurvived > 0 || IsTooSmallForLoss(group));
+        ILookup<bool, SurveyedGroup> withdrawn = Groups.ToLookup(static group => group.Hosts.IsWithdrawn);
         return new ClusterReport
         {
-            Health = troubles.Exists(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
+            Health = withdrawn[false].Any(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
                 : troubles.Count + warnings.Count > 0 ? ClusterHealth.Degraded
                 : ClusterHealth.Healthy,
             Summary = Summarize(silos.Length, losses, troubles, warnings),
@@ -179,7 +188,8 @@ internal sealed class ClusterView
             Upgrade = DescribeUpgrade(version),
             Groups = Groups.Count,
             GroupsInTrouble = troubles.Count,
-            GroupsWithoutLeader = Groups.Count(static group => group.Leader.IsNone),
+            GroupsWithoutLeader = withdrawn[false].Count(static group => group.Leader.IsNone),
+            WithdrawnGroups = [.. withdrawn[true].Select(static group => group.Name)],
             GroupsThatDiffer = Groups.Count(static group => group.CopiesDiffer),
             NodesDown = voters.Count(static member => !member.Runs),
             NodesBehind = voters.Count(static member => member.State is MemberState.Behind or MemberState.Forgot),
@@ -232,7 +242,7 @@ internal sealed class ClusterView
         HasSeat = Find(Founders)?.Members.Any(member => member.ShownSilo == silo) == true,
         MayGo = MayGo(silo),
         StopWarning = stop?.Warning,
-        StopRisksData = stop is { RisksData: true },
+        HoldsRollout = stop is { HoldsRollout: true },
         Obstacle = (MarkOf(silo) is SiloMark.Drained or SiloMark.Removed ? WhyNeeded(silo) : null) ?? Keeper.Obstacles.GetValueOrDefault(silo),
     };
 }

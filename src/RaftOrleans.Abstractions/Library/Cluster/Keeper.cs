@@ -48,14 +48,11 @@ internal sealed class Keeper(KeeperOptions options)
         /// <summary>Silos with a warning, such as a nearly full disk. They get only the nodes that must leave others.</summary>
         private readonly string[] _warned;
 
-        private readonly bool _hasEarlierProgram;
-
         public Round(ClusterView cluster, KeeperOptions options, Dictionary<string, TimeSpan> away)
         {
             (_cluster, _options, _away) = (cluster, options, away);
             _warned = [.. cluster.Reports.Where(static report => report.Warnings.Count > 0).Select(static report => report.Silo.Name)];
             SiloTraits[] silos = [.. cluster.Reports.Select(static report => report.Silo)];
-            _hasEarlierProgram = Array.Exists(silos, static silo => silo.Machines is null);
             IEnumerable<string> staying = silos.Select(static silo => silo.Name).Where(silo => !cluster.IsStopping(silo));
             _placement = new Placement([.. staying.Where(silo => cluster.MarkOf(silo) == SiloMark.None)], silos);
             foreach (SurveyedGroup group in cluster.Groups.Where(static group => group.Name != ClusterView.Founders))
@@ -187,10 +184,10 @@ internal sealed class Keeper(KeeperOptions options)
             return _placement.Choose(group.Name, others, silo => MayTake(silo) && group.Hosts.FailuresOn(silo) == 0)
                 ?? _placement.Choose(group.Name, others, MayTake);
 
-            bool MayTake(string silo) => !group.Hosts.IsUnfit(silo) && isAllowed(silo);
+            bool MayTake(string silo) => !group.Hosts.Lacks(silo) && isAllowed(silo);
         }
 
-        private int CountHosts(SurveyedGroup group) => _placement.Hosts.Count(silo => !group.Hosts.IsUnfit(silo));
+        private int CountHosts(SurveyedGroup group) => _placement.Hosts.Count(silo => !group.Hosts.Lacks(silo));
 
         /// <summary>Lets a small cluster shrink again, if the group then depends on no more silos than it does now.</summary>
         private string? FindSharedPlace(SurveyedGroup group, MemberView member, string[] others)
@@ -222,12 +219,6 @@ internal sealed class Keeper(KeeperOptions options)
                 : there.InZone < here.InZone ? RepairReason.SharedZone
                 : IsUneven(from.OfFamily, to.OfFamily) || (from.OfFamily > to.OfFamily && IsUneven(from.All, to.All)) ? RepairReason.Balance
                 : null;
-
-            // For this reason, the control of an earlier program would give up the node before its successor has started.
-            if (reason == RepairReason.SharedSilo && _hasEarlierProgram)
-            {
-                reason = RepairReason.SharedZone;
-            }
 
             return (member, silo, reason);
 

@@ -36,8 +36,11 @@ internal class KeeperRules
     public virtual bool IsStopping(StopStage stage) => stage != StopStage.Running;
 
     /// <summary>A node starts only on a silo that has the state machine of its group.</summary>
-    /// <param name="hasMachine">Null if the silo does not say it. A learner then finds it out.</param>
+    /// <param name="hasMachine">Null if the silo has not answered.</param>
     public virtual bool MayRun(bool? hasMachine) => hasMachine != false;
+
+    /// <summary>Where the operator wants three silos, a write must never be acknowledged by one disk alone.</summary>
+    public virtual int MaxNodesOnSilo(int nodes) => Math.Max(1, nodes / 2);
 
     /// <summary>A new member would most likely fail again where one has failed, so other silos come first.</summary>
     public virtual int CountFailures(int failures) => failures;

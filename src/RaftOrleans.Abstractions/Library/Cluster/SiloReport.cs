@@ -59,11 +59,13 @@ internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNo
     /// <summary>Only set when a silo is asked for its traits alone; null from an earlier program.</summary>
     public StorageRoles? Storage { get; init; }
 
-    /// <summary>The state machines that its application has registered; null from an earlier program.</summary>
-    public IReadOnlyList<string>? Machines { get; init; }
+    /// <summary>The state machines that its application has registered.</summary>
+    public IReadOnlyList<string> Machines { get; init; } = [];
 
-    /// <returns>Null if the silo does not say it.</returns>
-    public bool? Has(string machine) => StateMachineRegistry.IsBuiltIn(machine) ? true : Machines?.Contains(machine);
+    /// <summary>Whether its settings want three or more silos; null from 0.6.0. The default depends on the application's groups.</summary>
+    public bool? KeepsSpread { get; init; }
+
+    public bool Has(string machine) => StateMachineRegistry.IsBuiltIn(machine) || Machines.Contains(machine);
 }
 
 /// <summary>The stages of a silo's stop, in order. Silos send each other the numbers.</summary>
@@ -110,8 +112,11 @@ internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long 
     /// <summary>Why it does not run, or what is wrong although it runs; or null.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>The state machine of its group; null from a founder, and from an earlier program.</summary>
+    /// <summary>The state machine of its group; null from a founder.</summary>
     public string? Machine { get; init; }
+
+    /// <summary>How many nodes the record of its group has; 0 from 0.6.0. A node knows this without running.</summary>
+    public int GroupSize { get; init; }
 
     public bool CopiesDiffer { get; init; }
 

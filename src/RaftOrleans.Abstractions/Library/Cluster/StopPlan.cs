@@ -51,6 +51,9 @@ internal sealed class StopPlan
     /// <summary>Whether the stop may halt calls of the application. Most of them do not need the founders' group.</summary>
     public bool RisksData => HaltsOthers || HaltsJournals;
 
+    /// <summary>The same without groups whose release is being rolled out or back, which only the rollout can repair.</summary>
+    public bool HoldsRollout => _halted.Exists(group => group != _founders && !group.Hosts.HasWaitingNodes) || IsTooMuch || HaltsJournals;
+
     /// <summary>What the stop does to the silos that stay, with the remedy; null if it does nothing.</summary>
     public string? Warning => _halted.Count > 0 ? $"its stop takes the majority of {Name(_halted)} until it returns{Journals}; {Remedy}"
         : IsTooMuch ? $"its stop may end before the majority of {Name(_kept)} has moved; drain it first"
@@ -124,9 +127,8 @@ internal sealed class StopPlan
     }
 
     /// <summary>A stop has little time, so the silo with the fewest doubts beats the best placement.</summary>
-    private (int Failures, bool IsUnproven, bool IsWarned) DoubtsAbout(string host, SurveyedGroup group) => (
+    private (int Failures, bool IsWarned) DoubtsAbout(string host, SurveyedGroup group) => (
         group.Hosts.FailuresOn(host) + _cluster.Rules.CountFailures(_failures.All(group.Name, host)),
-        !group.Hosts.IsProven(host),
         _cluster.ReportOf(host)!.Warnings.Count > 0);
 
     private NodeRepair? NextMove(SurveyedGroup group)

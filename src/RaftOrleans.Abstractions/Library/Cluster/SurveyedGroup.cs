@@ -18,7 +18,7 @@ internal sealed class SurveyedGroup
     private readonly List<string> _problems = [];
 
     /// <param name="nodes">The reports of its nodes, members or not.</param>
-    public SurveyedGroup(string name, List<(string Silo, NodeReport Node)> nodes, ClusterView cluster)
+    public SurveyedGroup(string name, List<(string Silo, NodeReport Node)> nodes, ClusterView cluster, string? storedMachine)
     {
         (Name, _nodes, _rules, Hosts) = (name, nodes, cluster.Rules, new GroupHosts(cluster, this));
         NodeReport[] running = [.. nodes.Select(static one => one.Node).Where(static node => node is { IsRunning: true, Membership.IsEmpty: false })];
@@ -28,7 +28,7 @@ internal sealed class SurveyedGroup
         _leader = leader is null || running.Any(node => node.Term > leader.Term && leader.Membership!.IsVoter(node.Id)) ? null : leader;
         NodeReport? informed = _leader ?? running.MaxBy(static node => node.MembershipIndex);
         (Membership, MembershipIndex) = (informed?.Membership ?? Membership.None, informed?.MembershipIndex ?? 0);
-        Machine = informed?.Machine ?? nodes.Select(static one => one.Node.Machine).FirstOrDefault(static machine => machine is not null);
+        Machine = informed?.Machine ?? nodes.Select(static one => one.Node.Machine).OfType<string>().FirstOrDefault(storedMachine);
         _possible = _leader?.EarlierMembership is { IsEmpty: false } earlier ? [Membership, earlier] : [Membership];
         _knowsAllMembers = _leader is not null || informed is { IsSettled: true };
         Members = [.. _possible.SelectMany(static members => members.All).Distinct().Select(member => Describe(member, cluster))];
@@ -39,7 +39,7 @@ internal sealed class SurveyedGroup
 
     public string Name { get; }
 
-    /// <summary>Its state machine; null if no node says it.</summary>
+    /// <summary>Its state machine; null if that is unknown.</summary>
     public string? Machine { get; }
 
     public GroupHosts Hosts { get; }
@@ -57,6 +57,12 @@ internal sealed class SurveyedGroup
         .Where(static member => member.Silo is not null);
 
     public int Voters => Members.Count(static member => member.Votes);
+
+    /// <summary>Its voters, or its nodes if none runs.</summary>
+    public int Size => Voters > 0 ? Voters : _nodes.Select(static one => one.Node.GroupSize).Append(_nodes.Count).Max();
+
+    /// <summary>Whether it is withdrawn and all nodes of its record have reported. That shows its silos without a membership.</summary>
+    public bool IsParked => Hosts.IsWithdrawn && _nodes.Exists(one => one.Node.GroupSize == _nodes.Count);
 
     public int Quorum => SafetyRules.Standard.Quorum(Voters);
 
@@ -77,7 +83,7 @@ internal sealed class SurveyedGroup
     public bool IsSettled => _leader is { IsSettled: true };
 
     /// <summary>Whether it has a leader, and all its voters are current and reach each other.</summary>
-    public bool IsComplete => _leader is not null && _isConnected && Members.All(member => !member.Votes || _rules.CountsAsCopy(member.State));
+    public bool IsComplete => IsCompleteWithout(static _ => false);
 
     /// <summary>Whether a leader and a majority have the recent entries.</summary>
     public bool IsHeldByMajority => IsSettled && !CopiesDiffer && GroupMembers.IsMajority(
@@ -88,7 +94,7 @@ internal sealed class SurveyedGroup
     /// <summary>A silo with several voters, without which the others are no majority; or null.</summary>
     public string? CrowdedSilo => Voters < 3 ? null : FindCrowded(static member => member.Silo);
 
-    /// <summary>The silos that have a node of it, member or not.</summary>
+    /// <summary>The silo of each of its nodes that has reported, member or not.</summary>
     public IEnumerable<string> Reporters => _nodes.Select(static one => one.Silo);
 
     /// <summary>What it lacks; null if nothing.</summary>
@@ -99,9 +105,13 @@ internal sealed class SurveyedGroup
         : Voters < 3 ? $"it has {Plural.Of(Voters, "voter")}, and needs 3 to survive the loss of a silo"
         : $"it does not survive the loss of silo '{CrowdedSilo}', which has several of its nodes";
 
+    /// <inheritdoc cref="IsComplete"/>
+    public bool IsCompleteWithout(Func<string?, bool> isLeftOut) => _leader is not null && _isConnected
+        && Members.All(member => !member.Votes || _rules.CountsAsCopy(member.State) || isLeftOut(member.Silo));
+
     /// <summary>Whether the group has a member on a silo, may have one there, or has not finished removing it.</summary>
-    public bool MayNeed(string silo) => !_knowsAllMembers || Members.Any(member => member.Silo is null || member.HasSuccessor || member.Silo == silo)
-        || (!IsSettled && Reporters.Contains(silo, StringComparer.Ordinal));
+    public bool MayNeed(string silo) => (!IsSettled && Reporters.Contains(silo, StringComparer.Ordinal))
+        || (!IsParked && (!_knowsAllMembers || Members.Any(member => member.Silo is null || member.HasSuccessor || member.Silo == silo)));
 
     /// <summary>Whether the other members are a majority that has the recent entries.</summary>
     public bool CanSpare(MemberView member) =>
@@ -189,6 +199,13 @@ internal sealed class SurveyedGroup
     /// <returns>Whether the voters reach each other.</returns>
     private bool FindProblems(ClusterView cluster)
     {
+        if (Hosts.IsWithdrawn)
+        {
+            _problems.Add($"it keeps its data and does not serve, because too few running silos have the state machine '{Machine}';"
+                + " start its silos with a build that has it, or delete the group");
+            return false;
+        }
+
         if (_leader is null)
         {
             _problems.Add(HasMajority ? "its nodes are electing a leader"

@@ -46,11 +46,6 @@ internal sealed partial class GroupControl
     {
         if (Record.Replacement is null && _process.HasHomes)
         {
-            if (await LacksMachineAsync(proposal.To))
-            {
-                return RepairResult.Abandoned;
-            }
-
             await StepAsync(proposal with { Overrules = false });
         }
 
@@ -131,7 +126,7 @@ internal sealed partial class GroupControl
             return new RepairStep.None();
         }
 
-        hosts = hosts.Possible(seen.Group!.StateMachine, _rules);
+        hosts = hosts.Possible(seen.Group!.StateMachine);
         RepairStep step = new RepairRanking(seen, status, _rules)
         {
             Proposal = proposal,
@@ -157,18 +152,11 @@ internal sealed partial class GroupControl
     /// <summary>A node that a user has wiped may begin anew anywhere: if its silo is gone, takes no nodes, or has more than others.</summary>
     private string BetterHome(GroupRecord record, string home, HostList hosts)
     {
-        string best = home.Length == 0 || hosts.Names.Count == 0 ? home : NewHome(record, hosts);
-        bool mayStay = hosts.Possible(record.Group!.StateMachine, _rules).Names.Contains(home);
-        return mayStay && NodesOn(home) - NodesOn(best) <= 1 ? home : best;
+        HostList fit = hosts.Possible(record.Group!.StateMachine);
+        string best = home.Length == 0 ? home : fit.FindHome(record) ?? home;
+        return fit.Names.Contains(home) && NodesOn(home) - NodesOn(best) <= 1 ? home : best;
 
         int NodesOn(string silo) => record.Homes.Values.Count(place => place == silo);
-    }
-
-    /// <summary>The keeper may not know that, if it or the group's nodes run in an earlier program.</summary>
-    private async Task<bool> LacksMachineAsync(string silo)
-    {
-        HostList hosts = await _process.FindHostsAsync();
-        return Record.Group is { } group && hosts.Names.Contains(silo) && !hosts.Possible(group.StateMachine, _rules).Names.Contains(silo);
     }
 
     /// <summary>Without an answer no repair begins, but the group still regains its majority.</summary>

@@ -97,21 +97,34 @@ internal sealed partial class GroupControl
         return mark.HasEmptyMajorityIn(await GetStatusAsync()) ? mark.Identity : null;
     }
 
-    /// <summary>Drops a replacement in progress, gives each node its next incarnation, and takes it off a silo that is gone.</summary>
+    /// <summary>Drops a replacement in progress, and gives each node its next incarnation.</summary>
+    /// <exception cref="LabException">Too few silos can run the group.</exception>
     private GroupRecord Emptied(GroupRecord record, RestoreOrder order, HostList hosts)
     {
         FormerMember[] disks = [.. record.Homes.Select(home => new FormerMember(record.Current(home.Key), home.Value))];
         EarlierData? earlier = record.Restore?.Earlier ?? (_process.HasHomes ? new EarlierData(disks, _process.Time.GetUtcNow()) : null);
         record = disks.Aggregate(record.WithLifeReplaced(), static (noted, disk) => noted.WithLeftover(disk.Node, disk.Silo));
-        record = record.Replacement is { } dropped ? record.End(dropped.IsInPlace ? NodeId.None : dropped.New) : record with { Group = record.Group ?? order.Group };
+        record = record.Replacement is { } dropped ? record.End(dropped.IsInPlace ? NodeId.None : dropped.New) : record;
+        record = record.Group is null ? Placed(record with { Group = order.Group }, hosts.WithFirstHomes) : record;
         NodeId[] members = [.. record.Nodes.Select(node => record.Current(node.Number).NextIncarnation())];
         foreach (NodeId member in members)
         {
-            bool isAway = record.Homes.TryGetValue(member.Number, out string? home) && !_process.ActiveSilos.Contains(home);
-            record = (isAway ? record.WithoutHome(member.Number) : record).With(member);
+            // A node keeps a silo on which it cannot run if any other would get the majority.
+            string? home = CanRun(member) ? null : hosts.Possible(record.Group!.StateMachine).FindHome(record.WithoutHome(member.Number));
+            record = record.With(member, home);
+        }
+
+        NodeId[] running = Array.FindAll(members, CanRun);
+        if (running.Length < SafetyRules.Standard.Quorum(members.Length))
+        {
+            throw hosts.NoRoom(record.Group!);
         }
 
         long identity = _process.NewIdentity();
-        return WithHomes(record, hosts) with { Identity = identity, Restore = order.MarkFor(members, identity) with { Earlier = earlier } };
+        RestoreMark mark = new(order.Backup, order.Run, identity, members, Seed: running[identity % running.Length]) { Earlier = earlier };
+        return record with { Identity = identity, Restore = mark };
+
+        bool CanRun(NodeId node) => !_process.HasHomes || (record.Homes.TryGetValue(node.Number, out string? silo)
+            && _process.ActiveSilos.Contains(silo) && hosts.CanRun(silo, record.Group!.StateMachine));
     }
 }

@@ -39,8 +39,9 @@ internal sealed partial class GroupControl
         _lateWrites = new LateWriteCheck(_process.Time, _process.HasHomes, _changing, _process.VerifyRecordAsync);
         if (_process.HasHomes && Members.Any(node => !Record.Homes.ContainsKey(node.Number)))
         {
-            HostList hosts = await _process.FindHostsAsync();
-            await ChangeAsync(record => WithHomes(record, hosts));
+            // These nodes have data already, so they cannot wait for more silos.
+            HostList hosts = await _process.FindHostsAsync() with { KeepsSpread = false };
+            await ChangeAsync(record => hosts.Names.Count > 0 ? hosts.WithHomes(record) : record);
         }
 
         foreach (NodeId node in Members)
@@ -75,11 +76,12 @@ internal sealed partial class GroupControl
     }
 
     /// <summary>Stores a new group. Its nodes start when they are called.</summary>
+    /// <exception cref="LabException">It exists, or must wait for more silos.</exception>
     public async Task CreateAsync(GroupSpecification group)
     {
         HostList hosts = await _process.FindHostsAsync();
         await ChangeAsync(record => record.Group is null
-            ? WithHomes(record with { Group = group, Identity = _process.NewIdentity() }, hosts)
+            ? Placed(record with { Group = group, Identity = _process.NewIdentity() }, hosts.WithFirstHomes)
             : throw new LabException(LabFailure.Conflict, $"group '{Name}' already exists"));
     }
 
@@ -88,7 +90,7 @@ internal sealed partial class GroupControl
     {
         HostList hosts = await _process.FindHostsAsync();
         await ChangeAsync(record => record.HighestNumber < GroupSpecification.MaxNodes
-            ? WithHomes(record with { AddedNodes = record.AddedNodes + 1 }, hosts)
+            ? Placed(record with { AddedNodes = record.AddedNodes + 1 }, hosts.WithHomes)
             : throw new LabException(LabFailure.Conflict, $"a group may have at most {GroupSpecification.MaxNodes} nodes"));
         return Members[^1];
     }
@@ -174,21 +176,7 @@ internal sealed partial class GroupControl
         _rules.MayDropEarlier(isRestoreOpen: record.Restore is { IsDone: false } or { Earlier: not null })
         && _rules.MayDropDisk(Succession.IsSafe(await GetStatusAsync(), node => record.Current(node.Number) == node && !record.Vacant.Contains(node.Number))));
 
-    private GroupRecord WithHomes(GroupRecord record, HostList hosts)
-    {
-        foreach (NodeId node in _process.HasHomes && hosts.Names.Count > 0 ? record.Nodes.ToArray() : [])
-        {
-            if (!record.Homes.ContainsKey(node.Number))
-            {
-                record = record with { Homes = record.Homes.Add(node.Number, NewHome(record, hosts)) };
-            }
-        }
-
-        return record;
-    }
-
-    private string NewHome(GroupRecord record, HostList hosts) =>
-        hosts.Surest(record.Group!.StateMachine, _rules).BestFor(Name, record.Homes.Values);
+    private GroupRecord Placed(GroupRecord record, Func<GroupRecord, GroupRecord> place) => _process.HasHomes ? place(record) : record;
 
     private async Task<NodeStatus> StatusOfAsync(NodeId node)
     {

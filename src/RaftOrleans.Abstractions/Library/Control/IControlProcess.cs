@@ -57,37 +57,6 @@ internal interface IControlProcess
     void LogReplaced(RepairReason? reason, string message) => Log(Urgency.Information, message);
 }
 
-/// <param name="Names">In order.</param>
-/// <param name="Traits">All silos whose zones are known.</param>
-internal sealed record HostList(IReadOnlyList<string> Names, IEnumerable<SiloTraits> Traits)
-{
-    /// <summary>Without the silos that say that they lack a state machine.</summary>
-    public HostList Possible(string machine, KeeperRules rules) =>
-        this with { Names = [.. Names.Where(silo => rules.MayRun(Has(silo, machine)))] };
-
-    /// <summary>For a node that no learner precedes: the silos that say that they have a state machine, or else the next best.</summary>
-    public HostList Surest(string machine, KeeperRules rules)
-    {
-        string[] sure = [.. Names.Where(silo => rules.MayRun(Has(silo, machine) ?? StateMachineRegistry.IsBuiltIn(machine)))];
-        return new[] { this with { Names = sure }, Possible(machine, rules) }.FirstOrDefault(static hosts => hosts.Names.Count > 0, this);
-    }
-
-    /// <summary>The silo for one more node. Of equally good ones, groups begin with different ones, so that all get their share.</summary>
-    /// <param name="others">The silos of the group's other nodes.</param>
-    public string BestFor(string group, IEnumerable<string> others)
-    {
-        // Of two silos, one gets the majority. If that is always the same, and a founding one, the other can be lost.
-        int first = (int)(NameHash.Of(group) % (ulong)Names.Count);
-        string[] hosts = Names.Count == 2 ? [.. Names.OrderByDescending(HasSeat)] : [.. Names.Skip(first), .. Names.Take(first)];
-        return new Placement(hosts, Traits).Choose(group, [.. others])!;
-    }
-
-    /// <summary>The earlier process of a restarted silo may still count as active.</summary>
-    private bool? Has(string silo, string machine) => Traits.Where(one => one.Name == silo).Max(one => one.Has(machine));
-
-    private bool HasSeat(string silo) => Traits.Any(one => one.Name == silo && one.HasSeat);
-}
-
 /// <summary>The level of a line in the log.</summary>
 internal enum Urgency
 {

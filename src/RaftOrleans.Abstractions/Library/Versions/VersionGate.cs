@@ -158,7 +158,7 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
             return $"silo '{silent}' does not answer; start it, or remove it";
         }
 
-        string? unplaced = cluster.Groups
+        string? unplaced = cluster.Groups.Where(static group => !group.IsParked)
             .FirstOrDefault(static group => group.Members.Count == 0 || group.Members.Any(static member => member.Silo is null))?.Name;
         return unplaced is null ? null : $"the silos of group '{unplaced}' are unknown, because too few of its nodes run";
     }

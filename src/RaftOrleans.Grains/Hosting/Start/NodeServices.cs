@@ -30,7 +30,7 @@ internal static class NodeServices
         services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
         services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
         services.AddTransient<IConfigurationValidator, DescriptorWarning>();
-        services.AddSingleton<StartStages>().AddSingleton<LateRefusal>();
+        services.AddSingleton<StartStages>().AddSingleton<LateRefusal>().AddFromExisting<ISiloWarnings, StartStages>();
         services.AddSingleton<ClockTimers>();
         StartOrder.AddTo(services);
         StopOrder.AddTo(services);

@@ -49,6 +49,10 @@ internal sealed class StartOrder(
     private static bool IsStartupTask(ServiceDescriptor service) => !service.IsKeyedService
         && service.ImplementationFactory?.Method.DeclaringType?.DeclaringType == typeof(SiloBuilderStartupExtensions);
 
+    /// <summary>A silo that is still joining may bring the state machine of a postponed group.</summary>
+    private bool IsAwaited(RequiredMachine required) => !stages.WhenCreated(required.Group).IsCompleted
+        && !(stages.IsPostponed(required.Group) && silos.GetActiveSilos().Length >= options.Value.Silos);
+
     private async Task WaitAsync(SiloLifecycle lifecycle, CancellationToken cancellation)
     {
         using TimeLimit limit = new(SiloSteps.StartupTasks.Limit, HostClock.Time, cancellation);
@@ -63,7 +67,7 @@ internal sealed class StartOrder(
         lifecycle.BeginEarlyAsync(SiloSteps.Work, cancellation).Ignore();
         Task created = Task.WhenAll(machines.Select(required => stages.WhenCreated(required.Group)));
         StartProgress progress = new(new GuardedLogger(logger), HostClock.Time);
-        while (!created.IsCompleted && checks.Exception is null && ExpectsEnoughSilos && !limit.IsCancellationRequested)
+        while (machines.Any(IsAwaited) && checks.Exception is null && ExpectsEnoughSilos && !limit.IsCancellationRequested)
         {
             progress.Waits(SiloSteps.StartupTasks.Waits!);
             await created.WaitAsync(Period, HostClock.Time, limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -9,6 +9,7 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
 
     private readonly ConcurrentDictionary<string, NodeServer> _nodes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, NodeServer> _oneOfGroup = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _withoutMachine = new(StringComparer.Ordinal);
     private volatile NamedSilos _named = new([], []);
     private long _lastStamp;
 
@@ -82,6 +83,9 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
 
     /// <summary>Whether a node of this silo knows that the silo of another node of its group is silent.</summary>
     public bool IsAbsent(string group, NodeId node) => _oneOfGroup.TryGetValue(group, out NodeServer? local) && local.Misses(node);
+
+    /// <returns>Whether this is the first node of its group to miss the state machine.</returns>
+    public bool NoteMissingMachine(string group) => _withoutMachine.TryAdd(group, true);
 
     /// <summary>See <see cref="Greeting.Stamp"/>.</summary>
     public long NextStamp() => Interlocked.Increment(ref _lastStamp);

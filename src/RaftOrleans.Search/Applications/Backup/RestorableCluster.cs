@@ -12,6 +12,7 @@ internal sealed class RestorableCluster
     {
         (_run, Storage, Kept) = (run, new StorageSpread("store-", 1 + run.Random.NextInt32(3)), new KeptCluster(run));
         Registered = [.. Storage.Groups.Select(name => Describe(name, StateMachineRegistry.Documents)), .. others.Select(machine => Describe(machine, machine))];
+        Kept.KeepsSpread = silos >= 3;
         while (Kept.Silos.Count < silos)
         {
             Kept.AddSilo(zone: null);

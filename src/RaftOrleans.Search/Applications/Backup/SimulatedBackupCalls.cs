@@ -28,6 +28,9 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
     /// <summary>Stands for the processes of silos, which outlive the caller.</summary>
     private SimulatedProcess Silos => field ??= new SimulatedProcess(_run.World, caller.Number);
 
+    public Task<IReadOnlyList<string>> FindWithdrawnAsync() =>
+        _kept.Calls.CallAsync(caller, 3 * CallTimeout, async () => (await _kept.SurveyAsync()).Report.WithdrawnGroups);
+
     public Task<BackupSite> DescribeAsync() => _kept.Calls.CallAsync(caller, CallTimeout, () => Task.FromResult(new BackupSite(
         NumberedGuid.Of(1),
         new(_kept.ActiveSilos.ToDictionary(static silo => silo), StringComparer.Ordinal),

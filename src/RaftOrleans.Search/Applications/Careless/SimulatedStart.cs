@@ -104,7 +104,7 @@ internal sealed class SimulatedStart(DataCenter center, KeptCluster? home, JoinS
     {
         if (isFirst && Shared.Cluster is null)
         {
-            Shared.Cluster = new KeptCluster(_run);
+            Shared.Cluster = new KeptCluster(_run) { KeepsSpread = false };
             Shared.Cluster.AddSilo(zone: null);
             await center.CreateGroupsAsync(Shared.Cluster);
         }

@@ -53,7 +53,7 @@ internal sealed class KeptCluster
     public Action? Following { get; init; }
 
     /// <inheritdoc cref="ClusterView.KeepsSpread"/>
-    public bool KeepsSpread { get; init; } = true;
+    public bool KeepsSpread { get; set; } = true;
 
     /// <summary>The room that each silo has on its disk for a restored state.</summary>
     public long FreeBytes { get; set; } = long.MaxValue;
@@ -84,9 +84,9 @@ internal sealed class KeptCluster
     /// <summary>The group with a name, which need not exist.</summary>
     public KeptGroup Group(string name) => _byName.GetValueOrDefault(name) ?? (_byName[name] = new KeptGroup(this, name));
 
-    public KeptSilo AddSilo(string? zone, bool lacksMachine = false, bool isEarlier = false)
+    public KeptSilo AddSilo(string? zone, bool lacksMachine = false)
     {
-        Silos.Add(new KeptSilo(Run, Silos.Count + 1, zone) { LacksMachine = lacksMachine, IsEarlier = isEarlier });
+        Silos.Add(new KeptSilo(Run, Silos.Count + 1, zone) { LacksMachine = lacksMachine, KeepsSpread = KeepsSpread });
         Run.Note($"{Silos[^1]} starts in zone {zone}");
         Follow();
         return Silos[^1];
@@ -149,6 +149,17 @@ internal sealed class KeptCluster
             Doubt = current is null ? "the keeper does not answer" : null,
             KeepsSpread = KeepsSpread,
         };
+    }
+
+    /// <summary>Fails the run if no survey meets a condition in the time that repairs may take.</summary>
+    public async Task UntilAsync(Func<ClusterView, bool> condition)
+    {
+        TimeSpan end = Run.Now + RepairWorkload.RepairedWithin;
+        while (await SurveyAsync() is var view && !condition(view))
+        {
+            Run.Require(Run.Now < end, RepairChecks.Repaired, () => $"the cluster does not settle: {view.Report.Summary}");
+            await Run.DelayAsync(TimeSpan.FromMilliseconds(500));
+        }
     }
 
     /// <summary>Adds a line of the library to the log of the run. An error fails the run.</summary>

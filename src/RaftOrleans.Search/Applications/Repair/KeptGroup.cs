@@ -60,6 +60,9 @@ internal sealed class KeptGroup
     /// <summary>The silo of a node; null if its number is vacant.</summary>
     public KeptSilo? HomeOf(NodeId node) => Node(node).Home;
 
+    public bool HasMajorityOn(Func<KeptSilo, bool> counts) =>
+        GroupMembers.IsMajority(History.Committed, History.Committed.All.Where(member => HomeOf(member) is { } home && counts(home)));
+
     /// <summary>The life that the disk of a member says.</summary>
     public long LifeOf(NodeId member) => _lives.GetValueOrDefault(member);
 
@@ -123,7 +126,8 @@ internal sealed class KeptGroup
         NodesOn(silo).Where(static node => node.IsConfigured)
             .Select(node => NodeReport.Of(Name, node.Activation!.Status, peer => HomeOf(peer)?.Name) with
             {
-                Machine = silo.IsEarlier ? null : Stored.Group?.StateMachine,
+                Machine = Stored.Group?.StateMachine,
+                GroupSize = Stored.Homes.Count,
             });
 
     /// <summary>Keeps the disk of a member that gives way, in the places that the files of a silo have.</summary>

@@ -52,8 +52,8 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     /// <summary>Whether its application lacks <see cref="KeptCluster.OwnMachine"/>.</summary>
     public bool LacksMachine { get; set; }
 
-    /// <summary>Whether its program is one that does not report its state machines.</summary>
-    public bool IsEarlier { get; set; }
+    /// <inheritdoc cref="SiloTraits.KeepsSpread"/>
+    public bool KeepsSpread { get; init; }
 
     /// <summary>What becomes of the new member of a move on it.</summary>
     public Reception Reception { get; set; }
@@ -61,7 +61,8 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     public SiloTraits Traits => new(Name, Zone)
     {
         Stop = IsStopping ? StopStage.Begun : StopStage.Running,
-        Machines = IsEarlier ? null : OwnMachines,
+        Machines = LacksMachine ? [] : [KeptCluster.OwnMachine],
+        KeepsSpread = KeepsSpread,
     };
 
     public bool IsUp => DownSince is null;
@@ -75,8 +76,6 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
 
     /// <summary>The process that takes the calls to its nodes; a dead one while it is down.</summary>
     public SiloProcess Process => _process is null || (_process.IsDead && IsUp) ? _process = NewPart() : _process;
-
-    private string[] OwnMachines => LacksMachine ? [] : [KeptCluster.OwnMachine];
 
     public bool CanRun(KeptGroup group) => !LacksMachine || group.Stored.Group!.StateMachine != KeptCluster.OwnMachine;
 

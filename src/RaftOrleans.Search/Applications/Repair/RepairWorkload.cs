@@ -4,7 +4,8 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// Silos with several groups crash, lose disks, come, and are drained, while clients write. The library's keeper and controls look after the
-/// groups, and an operator believes what health and drain say. Every fourth seed is a <see cref="ResizeRun"/> instead.
+/// groups, and an operator believes what health and drain say. Every fourth seed is a <see cref="ResizeRun"/> or a
+/// <see cref="ReleaseRun"/> instead.
 /// </summary>
 internal sealed class RepairWorkload : ApplicationWorkload
 {
@@ -22,6 +23,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
         new("deleted-before-commit", "a moved node is deleted before its removal is committed", RepairChecks.MemberKept, new TrustsAnyMembership()),
         new("drained-too-early", "a drained silo may go as soon as it has no leaders", RepairChecks.Drained, new LetsFollowersGo()),
         .. ResizeRun.Bugs,
+        ReleaseRun.Bug,
     ];
 
     /// <summary>The silos have faults of their own, which strike all their nodes together.</summary>
@@ -32,8 +34,12 @@ internal sealed class RepairWorkload : ApplicationWorkload
         return plan with { Nodes = plan.Nodes with { FaultTime = TimeSpan.FromSeconds(5 + random.NextInt32(20)), Options = options } };
     }
 
-    public override Task RunAsync(ApplicationWorld world) =>
-        world.Plan.Seed % 4 == 3 ? new ResizeRun(world).RunAsync() : RunWithFaultsAsync(world);
+    public override Task RunAsync(ApplicationWorld world) => (world.Plan.Seed % 20) switch
+    {
+        19 => new ReleaseRun(world).RunAsync(),
+        3 or 7 or 11 or 15 => new ResizeRun(world).RunAsync(),
+        _ => RunWithFaultsAsync(world),
+    };
 
     private static async Task RunWithFaultsAsync(ApplicationWorld world)
     {
@@ -54,7 +60,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
     /// <param name="hasFlaws">Whether copies may differ. Each group then has three nodes or more. In a run with stores, the last has documents.</param>
     internal static async Task FoundAsync(KeptCluster cluster, RepairFaults faults, int maxGroups = 3, bool hasFlaws = false)
     {
-        // Some groups are created before all silos are there.
+        // Some groups are created while the operator still wants a small cluster.
         DeterministicRandom random = cluster.Run.Random;
         int silos = 3 + random.NextInt32(3);
         AddSilos(random.Chance(0.3) && cluster.Founders is null ? 1 + random.NextInt32(3) : silos);
@@ -76,6 +82,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
 
         void AddSilos(int count)
         {
+            cluster.KeepsSpread = count >= 3;
             while (cluster.Silos.Count < count)
             {
                 cluster.AddSilo(faults.NextZone());

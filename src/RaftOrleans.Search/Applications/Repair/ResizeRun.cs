@@ -2,8 +2,8 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>A cluster grows to up to eight silos, which stop in order, crash and return. In the end it shrinks to its first ones.</summary>
 /// <remarks>
-/// No move and no orderly stop may take a majority that could have been kept. In half of the runs, later silos may lack the groups' class,
-/// with or without saying so. A stop may meet a silo on which new nodes fail, or have little time left; it then must name what it halts.
+/// No move and no orderly stop may take a majority that could have been kept. In half of the runs, later silos may lack the groups' class.
+/// A stop may meet a silo on which new nodes fail, or have little time left; it then must name what it halts.
 /// </remarks>
 internal sealed class ResizeRun
 {
@@ -57,9 +57,6 @@ internal sealed class ResizeRun
         await Task.WhenAll([resized, .. _cluster.Groups.Take(2).Select(group => RepairWorkload.WriteAsync(_run, group, resized))]);
     }
 
-    private static bool HasMajorityOn(KeptGroup group, Func<KeptSilo, bool> counts) => GroupMembers.IsMajority(
-        group.History.Committed, group.History.Committed.All.Where(member => group.HomeOf(member) is { } home && counts(home)));
-
     /// <summary>The silos without which the others have no majority.</summary>
     private static string[] FindNeeded(string[] homes) =>
         [.. homes.Distinct().Where(silo => 2 * homes.Count(home => home != silo) <= homes.Length)];
@@ -73,13 +70,13 @@ internal sealed class ResizeRun
         }
 
         _cluster.Silos.ForEach(Start);
-        await UntilAsync(static view => view.Groups.All(static group => group is { IsComplete: true, IsSettled: true }));
+        await _cluster.UntilAsync(static view => view.Groups.All(static group => group is { IsComplete: true, IsSettled: true }));
         foreach (KeptSilo silo in _cluster.Silos.Skip(FirstSilos).Reverse())
         {
             await StopInOrderAsync([silo], mayBeHard: false);
         }
 
-        await UntilAsync(view => view.Silos.Count == FirstSilos && view.Groups.All(static group => group.IsComplete));
+        await _cluster.UntilAsync(view => view.Silos.Count == FirstSilos && view.Groups.All(static group => group.IsComplete));
     }
 
     private async Task StepAsync()
@@ -115,10 +112,10 @@ internal sealed class ResizeRun
     {
         string? zone = _hasZones ? FormattableString.Invariant($"zone-{_cluster.Silos.Count % 2}") : null;
         bool mayDiffer = _hasUnfitSilos && _cluster.Silos.Count >= FirstSilos;
-        KeptSilo silo = _cluster.AddSilo(zone, lacksMachine: mayDiffer && _random.Chance(0.5), isEarlier: mayDiffer && _random.Chance(0.4));
+        KeptSilo silo = _cluster.AddSilo(zone, lacksMachine: mayDiffer && _random.Chance(0.5));
         if (silo.LacksMachine)
         {
-            _run.Note($"{silo} lacks the class{(silo.IsEarlier ? ", and does not say so" : "")}");
+            _run.Note($"{silo} lacks the class");
         }
     }
 
@@ -127,10 +124,10 @@ internal sealed class ResizeRun
     {
         KeptGroup[] repairable =
         [
-            .. _cluster.Groups.Where(group => group.Stored.Replacement is null && HasMajorityOn(group, static silo => silo.IsUp)
+            .. _cluster.Groups.Where(group => group.Stored.Replacement is null && group.HasMajorityOn(static silo => silo.IsUp)
                 && Running.Count(silo => silo.CanRun(group)) >= group.Stored.Group!.Nodes),
         ];
-        return UntilAsync(view => repairable.All(group => view.Find(group.Name)!.IsComplete));
+        return _cluster.UntilAsync(view => repairable.All(group => view.Find(group.Name)!.IsComplete));
     }
 
     private async Task CreateGroupAsync()
@@ -148,17 +145,17 @@ internal sealed class ResizeRun
             FitSilo,
             () => $"the new group '{group.Name}' is on {string.Join(", ", group.Stored.Homes.Values)}, and one of them lacks its class");
         _run.Require(
-            _cluster.Silos.Count != 2 || HasMajorityOn(group, silo => silo == _cluster.Silos[0]),
+            _cluster.Silos.Count != 2 || group.HasMajorityOn(silo => silo == _cluster.Silos[0]),
             MajorityKept,
             () => $"the new group '{group.Name}' needs the second silo");
-        await UntilAsync(view => view.Find(group.Name) is { IsComplete: true });
+        await _cluster.UntilAsync(view => view.Find(group.Name) is { IsComplete: true });
     }
 
     private void CheckMove(KeptGroup group, Replacement replacement)
     {
         NodeRepair move = replacement.Repair;
         KeptSilo target = _cluster.Find(move.To);
-        _run.Require(target.CanRun(group) || target.IsEarlier, FitSilo, () => $"{move} cannot start");
+        _run.Require(target.CanRun(group), FitSilo, () => $"{move} cannot start");
         _run.Require(!replacement.IsInPlace, RepairChecks.MemberKept, () => $"{move} gives up a node before its successor has started");
         NodeId[] voters = [.. group.History.Committed.Voters];
         string[] before = [.. voters.Select(node => node == move.Node ? move.From : group.HomeOf(node)?.Name ?? "")];
@@ -185,7 +182,7 @@ internal sealed class ResizeRun
         }
 
         _run.Note($"the next stop has {limit.TotalSeconds:0.000} s, and a new node on {bad} {bad.Reception}");
-        KeptGroup[] serving = [.. _cluster.Groups.Where(static group => HasMajorityOn(group, static silo => silo.IsUp))];
+        KeptGroup[] serving = [.. _cluster.Groups.Where(static group => group.HasMajorityOn(static silo => silo.IsUp))];
 
         // Two silos can hold a majority of three or five nodes without one of them holding it alone.
         KeptGroup[] keepable =
@@ -210,7 +207,7 @@ internal sealed class ResizeRun
             Stop(silo, "stops");
         }));
         bad.Reception = Reception.Starts;
-        foreach (KeptGroup group in serving.Where(static group => !HasMajorityOn(group, static silo => silo.IsUp)))
+        foreach (KeptGroup group in serving.Where(static group => !group.HasMajorityOn(static silo => silo.IsUp)))
         {
             string loss = $"the stop of {string.Join(", ", silos.AsEnumerable())} has taken the majority of group '{group.Name}',"
                 + $" which is on {string.Join(", ", group.History.Committed.All.Select(group.HomeOf))}";
@@ -233,23 +230,13 @@ internal sealed class ResizeRun
         {
             if (_hasUnfitSilos && _random.Chance(0.3))
             {
-                _run.Note($"{silo} gets the present program, with the class");
-                silo.LacksMachine = silo.IsEarlier = false;
+                _run.Note($"{silo} gets the class");
+                silo.LacksMachine = false;
             }
 
             _run.Note($"{silo} starts");
             silo.DownSince = null;
             _cluster.Apply();
-        }
-    }
-
-    private async Task UntilAsync(Func<ClusterView, bool> condition)
-    {
-        TimeSpan end = _run.Now + RepairWorkload.RepairedWithin;
-        while (await _cluster.SurveyAsync() is var view && !condition(view))
-        {
-            _run.Require(_run.Now < end, RepairChecks.Repaired, () => $"the cluster does not settle: {view.Report.Summary}");
-            await _run.DelayAsync(TimeSpan.FromMilliseconds(500));
         }
     }
 

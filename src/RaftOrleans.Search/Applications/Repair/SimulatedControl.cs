@@ -34,7 +34,12 @@ internal sealed class SimulatedControl : IControlProcess
 
     public Task<HostList> FindHostsAsync() => Task.FromResult(new HostList(
         ActiveSilos.Where(name => !_cluster.Roster.Marks.ContainsKey(name)).ToArray() is [_, ..] hosts ? hosts : ActiveSilos,
-        _cluster.Silos.Select(static silo => silo.Traits)));
+        _cluster.Silos.Select(static silo => silo.Traits))
+    {
+        KeepsSpread = _cluster.KeepsSpread,
+        Away = [.. _cluster.Silos.Select(static silo => silo.Name).Except(ActiveSilos).Except(_cluster.Roster.Marks.Keys)],
+        Rules = _cluster.Rules,
+    });
 
     public Task<bool> IsInMaintenanceAsync() =>
         _cluster.Keeper.CallAsync(_activation.Host, SimulatedCalls.StatusTimeout, static keeper => Task.FromResult(keeper.Report.Roster.IsInMaintenance));

@@ -12,6 +12,14 @@ internal sealed partial class RestoreJob
         Guid own = replaces ? run : earlier ?? archive.Manifest.Id;
         Work[] fresh = Array.FindAll(groups, group => group.Standing?.Mark?.Run != own);
         Array.ForEach(fresh, group => RestorePlan.RequireFit(archive.Manifest, group.Target, group.Machine));
+        if (fresh.Select(static group => group.Target.Name).Intersect(_steps.Withdrawn).ToArray() is [_, ..] withdrawn)
+        {
+            throw new LabException(
+                LabFailure.Invalid,
+                $"nothing was restored, because too few silos have the state machine of {ClusterCut.NameSome(withdrawn)};"
+                    + " register it on the others, or name the other groups with --only");
+        }
+
         if (rules.ChecksRoom() && fresh.Length > 0)
         {
             await RequireRoomAsync(archive, fresh);

@@ -70,6 +70,9 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         SortedSet<int> unsure = [];
         try
         {
+            // Too few silos may have the state machine of a missing group. That must show before any other group stops.
+            await ForEachAsync(Array.FindAll(groups, static group => group is { Standing: null, IsBuiltIn: false }), BeginAsync);
+
             // A silo that starts meanwhile takes the highest group of a storage for its last.
             await ForEachAsync(Array.FindAll(groups, group => _steps.Site.Storages.Any(storage => storage.NumberOf(group.Target.Name) == storage.Count)), BeginAsync);
             RestoreMark[] marks = await ForEachAsync(groups, BeginAsync);

@@ -77,9 +77,6 @@ internal sealed record RestoreOrder(GroupSpecification Group, Guid Backup, Guid 
     public bool IsNewFor(GroupStanding? group) => group?.Mark?.Run != Run && (group?.Identity == Replaces
         ? true
         : throw new LabException(LabFailure.Conflict, $"group '{Group.Name}' was created, deleted or restored meanwhile; repeat the restore"));
-
-    /// <param name="members">The nodes of the group, with their next incarnations.</param>
-    public RestoreMark MarkFor(NodeId[] members, long identity) => new(Backup, Run, identity, members, members[identity % members.Length]);
 }
 
 /// <summary>Where the indexes, ETags and tokens of a restored group continue, in microseconds.</summary>

@@ -30,7 +30,7 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Cance
     private async Task<(DateTimeOffset Time, CutGroup[] Groups, int Version)> CutAllAsync()
     {
         (DateTimeOffset began, string[] groups) = (time.GetUtcNow(), _steps.Site.Groups);
-        CutGroup[] cut = await _steps.CutAsync(groups);
+        CutGroup[] cut = await _steps.CutAsync([.. groups.Except(_steps.Withdrawn)]);
 
         // A write to a new group, or in the format of a new version, may have come before the cut.
         BackupSite after = await cluster.DescribeAsync();
@@ -45,6 +45,8 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Cance
         {
             Version = cut.Version,
             Progress = Progress,
+            Losses = _steps.Withdrawn is [] ? null : [.. _steps.Withdrawn.Select(static group =>
+                $"group '{group}' is not saved, because too few running silos have its state machine; its nodes keep their data")],
             Lives = cut.Groups.ToDictionary(static group => group.Specification.Name, static group => group.Life),
         };
         Progress.Begin("saved", cut.Groups.Sum(static group => group.Bytes));
