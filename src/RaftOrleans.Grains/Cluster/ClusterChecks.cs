@@ -31,10 +31,15 @@ internal static class ClusterChecks
     }
 
     /// <summary>It is never unhealthy, because an endpoint with all checks would then take the other silos out of service while one restarts.</summary>
-    private sealed class RolloutCheck(IRaftCluster cluster, ILocalSiloDetails local) : IHealthCheck
+    private sealed class RolloutCheck(IRaftCluster cluster, ILocalSiloDetails local, MarkWatch? marks = null) : IHealthCheck
     {
         public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
         {
+            if (marks is not null && await marks.FindObstacleAsync(cancellationToken) is { } obstacle)
+            {
+                return HealthCheckResult.Degraded(obstacle);
+            }
+
             ClusterReport report = await cluster.GetReportAsync(cancellationToken);
             if (!report.MayStopSilo)
             {

@@ -39,6 +39,10 @@ internal sealed class SurveyGrain(ClusterWatch watch, SiloGate gate) : Grain, IS
 
     public async Task<StateLimit[]> GetLimits() => [.. (await watch.SurveyAsync()).Reports.SelectMany(static report => report.Limits)];
 
+    public Task<string> GetMark(string storage) => Task.FromResult(
+        ServiceProvider.GetServices<StorageLayout>().LastOrDefault(one => one.Name == storage)?.States?.Choice.Mark.Name
+        ?? throw new LabException(LabFailure.NotFound, $"the silo that was asked has no Raft grain storage '{storage}'"));
+
     public async Task<int> FinishUpgrade()
     {
         try

@@ -45,4 +45,11 @@ internal interface ISurveyGrain : IGrainWithIntegerKey
     [AlwaysInterleave]
     [Alias("GetLimits")]
     Task<StateLimit[]> GetLimits();
+
+    /// <summary>
+    /// The mark that a grain storage gives its states. Silos before <see cref="ClusterVersions.WholeStates"/> do not know this call.
+    /// </summary>
+    [AlwaysInterleave]
+    [Alias("GetMark")]
+    Task<string> GetMark(string storage);
 }

@@ -4,7 +4,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.GrainDirectory;
 using Orleans.Providers;
-using Orleans.Storage;
 using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(ProviderBuilders.Type, "GrainStorage", "Silo", typeof(GrainStorageBuilder))]
@@ -90,25 +89,12 @@ internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
     {
         IConfigurationSection key = configurationSection.GetSection(SerializerChoice.KeySetting);
         builder.AddRaftGrainStorage(name!, ProviderBuilders.Read<RaftGrainStorageOptions>(builder, name!, configurationSection, key.Key));
-        builder.Services.AddOptions<RaftGrainStorageOptions>(name).Configure<IServiceProvider>((options, services) =>
+        builder.Services.AddOptions<RaftGrainStorageOptions>(name).Configure(options =>
         {
             // The key replaces a serializer that earlier options have set.
             options.SerializerKey = string.IsNullOrEmpty(key.Value) ? null : key.Value;
-            if (IsRegistered(services))
-            {
-                options.GrainStorageSerializer = null;
-            }
+            options.GrainStorageSerializer = options.SerializerKey is null ? options.GrainStorageSerializer : null;
         });
-
-        // Orleans' storages throw, but an application may always have run with such a key. Only the states that need it fail.
-        SiloStart.Of(builder.Services, builder.Configuration).LateWarnings.Add(services =>
-            string.IsNullOrEmpty(key.Value) || IsRegistered(services)
-                ? []
-                : [$"{key.Path} is '{key.Value}', but no {nameof(IGrainStorageSerializer)} has that key, so its states cannot be read"
-                    + " and others get the default format; register the serializer with AddKeyedSingleton"]);
-
-        bool IsRegistered(IServiceProvider services) =>
-            !string.IsNullOrEmpty(key.Value) && SerializerChoice.FindKeyed(services, key.Value) is not null;
     }
 }
 

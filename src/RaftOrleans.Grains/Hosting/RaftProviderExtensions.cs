@@ -45,6 +45,8 @@ public static class RaftProviderExtensions
         if (!silo.Services.Any(static service => service.ServiceType == typeof(ClearedStatesWatch)))
         {
             SiloWorker.Add<ClearedStatesWatch>(silo.Services);
+            SiloWorker.Add<MarkWatch>(silo.Services);
+            silo.Services.AddSingleton<DefaultFormat>().AddSingleton<IConfigureGrainContextProvider, MigratedStates>();
         }
 
         AskedProvider asked = new AskedProvider(typeof(IGrainStorage), name, $"grain storage '{name}'", "AddMemoryGrainStorage").AddTo(silo.Services);
@@ -52,20 +54,8 @@ public static class RaftProviderExtensions
         silo.WarnOfUnused(asked, name, options, nameof(AddRaftGrainStorage));
         SiloStart.Of(silo.Services, silo.Configuration).LateWarnings
             .Add(services => UnusedOptions.FindForeign(silo.Services, services, name));
-        silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) => asked.Created(new DocumentGrainStorage(
-            options.OpenStorage(name, layout, services),
-            StorageSerializers.Open(services, name, options),
-            services.GetRequiredService<IActivatorProvider>(),
-            StorageGroups.NameOf)
-        {
-            DeletesOnClear = options.DeleteStateOnClear,
-            Filter = services.GetService<PlainStateFilter>(),
-            Fence = new ActivationFence(
-                services.GetRequiredService<IGrainContextAccessor>(),
-                () => services.GetRequiredService<OwnMembership>().RequireAsync(),
-                services.GetClock(),
-                services.GetRequiredService<ILogger<ActivationFence>>()),
-        }));
+        silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) =>
+            asked.Created(options.OpenStorage(layout, new StorageSerializers(silo.Services, services).Open(name, options), services)));
         return silo;
     }
 
@@ -138,13 +128,26 @@ public static class RaftProviderExtensions
         return new(GroupClients.ForProvider(services, group, services.GetRequiredService<UnsavedGrains>().Follow(group, client)), quota);
     }
 
-    private static StorageGroups OpenStorage(this RaftGrainStorageOptions options, string name, StorageLayout layout, IServiceProvider services)
+    private static DocumentGrainStorage OpenStorage(
+        this RaftGrainStorageOptions options, StorageLayout layout, StateSerializer states, IServiceProvider services)
     {
         GroupDocuments[] groups = [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))];
-        return layout.Documents = new StorageGroups(name, groups, options.Raft.MaxCommandBytes - StorageGroups.CommandOverhead)
+        Array.ForEach(groups, group => services.GetRequiredService<MarkWatch>().Add(states, group));
+        layout.States = states;
+        layout.Documents = new StorageGroups(layout.Name, groups, options.Raft.MaxCommandBytes - StorageGroups.CommandOverhead)
         {
             Cleared = [.. groups.Select(services.GetRequiredService<ClearedStatesWatch>().Add)],
             Logger = services.GetRequiredService<ILogger<LargeStateLog>>(),
+        };
+        return new DocumentGrainStorage(layout.Documents, states, services.GetRequiredService<IActivatorProvider>(), StorageGroups.NameOf)
+        {
+            DeletesOnClear = options.DeleteStateOnClear,
+            Filter = services.GetService<PlainStateFilter>(),
+            Fence = new ActivationFence(
+                services.GetRequiredService<IGrainContextAccessor>(),
+                () => services.GetRequiredService<OwnMembership>().RequireAsync(),
+                services.GetClock(),
+                services.GetRequiredService<ILogger<ActivationFence>>()),
         };
     }
 

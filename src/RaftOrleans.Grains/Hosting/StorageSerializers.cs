@@ -1,49 +1,47 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Orleans.Serialization;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Finds the serializers of a grain storage in the places where Orleans' own storages look.</summary>
-internal static class StorageSerializers
+/// <param name="registered">The services of the silo, which tell who has registered the default serializer.</param>
+internal sealed class StorageSerializers(IServiceCollection registered, IServiceProvider services)
 {
     /// <param name="options">Those of the call that has added the storage.</param>
-    public static StateSerializer Open(IServiceProvider services, string storage, RaftGrainStorageOptions options)
+    /// <exception cref="OrleansConfigurationException">No serializer has the storage's key.</exception>
+    public StateSerializer Open(string storage, RaftGrainStorageOptions options)
     {
         VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
         Task ready = gate.Active > 0 ? Task.CompletedTask : services.GetRequiredService<StartStages>().Admitted.Task;
-        return Open(services, storage, options, new StorageVersion(() => gate.Active, () => gate.HasSkippedConventions, ready));
+        return Open(storage, options, new StorageVersion(() => gate.Active, () => gate.HasSkippedConventions, ready));
     }
 
-    /// <inheritdoc cref="Open(IServiceProvider, string, RaftGrainStorageOptions)"/>
-    public static StateSerializer Open(IServiceProvider services, string storage, RaftGrainStorageOptions options, StorageVersion version)
+    /// <inheritdoc cref="Open(string, RaftGrainStorageOptions)"/>
+    public StateSerializer Open(string storage, RaftGrainStorageOptions options, StorageVersion version)
     {
         IGrainStorageSerializer forAll = services.GetRequiredService<IGrainStorageSerializer>();
-        MarkedSerializer usual = InOptions(options) ?? Keyed(services, storage) ?? new(StateMark.ForDefault(forAll), forAll);
+        MarkedSerializer usual = InOptions(options) ?? Keyed(storage) ?? new(StateMark.ForDefault(forAll), forAll);
         RaftGrainStorageOptions named = services.GetRequiredService<IOptionsMonitor<RaftGrainStorageOptions>>().Get(storage);
-        MarkedSerializer? chosen = InOptions(named) ?? Keyed(services, named.SerializerKey);
+        MarkedSerializer? chosen = InOptions(named) ?? (named.SerializerKey is { } key ? Keyed(key) ?? throw Missing(storage, key) : null);
+        ServiceDescriptor? last = registered.LastOrDefault(
+            static one => one.ServiceType == typeof(IGrainStorageSerializer) && !one.IsKeyedService);
         SerializerChoice choice = new(storage, usual, services)
         {
-            Chosen = chosen?.Serializer == usual.Serializer ? null : chosen,
-            MissingKey = chosen is null ? named.SerializerKey : null,
+            Chosen = chosen?.Serializer == usual.Serializer && !usual.Mark.IsDefault ? null : chosen,
+            HasOrleansDefault = last?.ImplementationType == typeof(JsonGrainStorageSerializer),
             EarlierKey = options.EarlierSerializerKey,
         };
-        ILogger logger = services.GetRequiredService<ILogger<StateSerializer>>();
-        DefaultJson? json = null;
-        if (forAll is JsonGrainStorageSerializer)
-        {
-            OrleansJsonSerializerOptions settings = services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value;
-            json = new DefaultJson(storage, forAll, settings.JsonSerializerSettings, logger);
-        }
-
-        return new StateSerializer(choice, json, version, logger);
+        return new StateSerializer(choice, services.GetRequiredService<DefaultFormat>(), version);
     }
 
     private static MarkedSerializer? InOptions(RaftGrainStorageOptions options) =>
         options.GrainStorageSerializer is { } given ? new(StateMark.ForOptions(given), given) : null;
 
-    private static MarkedSerializer? Keyed(IServiceProvider services, string? key) =>
-        key is not null && SerializerChoice.FindKeyed(services, key) is { } found ? new(StateMark.ForKey(found, key), found) : null;
+    private static OrleansConfigurationException Missing(string storage, string key) => new(
+        $"{SerializerChoice.KeySetting} of grain storage '{storage}' is '{key}', but no {nameof(IGrainStorageSerializer)} has that key;"
+        + " register the serializer with AddKeyedSingleton, or remove the setting");
+
+    private MarkedSerializer? Keyed(string key) =>
+        SerializerChoice.FindKeyed(services, key) is { } found ? new(StateMark.ForKey(found, key), found) : null;
 }

@@ -1,17 +1,24 @@
+using System.Buffers;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// Uses Orleans' JSON serializer once before the silo joins. Its first use takes up to a second, and callers on other silos would wait for it.
+/// Uses both JSON formats once before the silo joins. The first use takes up to a second, and callers on other silos would wait for it.
 /// </summary>
-internal sealed class SerializerWarmUp(IGrainStorageSerializer serializer) : ISiloPart
+internal sealed class SerializerWarmUp(IGrainStorageSerializer serializer, DefaultFormat format) : ISiloPart
 {
     public void Join(SiloLifecycle lifecycle)
     {
         if (serializer is JsonGrainStorageSerializer)
         {
-            Task used = Task.Run(() => serializer.Deserialize<GrainState<long>>(serializer.Serialize(new GrainState<long>(1))));
+            Task used = Task.Run(() =>
+            {
+                ArrayBufferWriter<byte> output = new();
+                format.Write(output, new GrainState<List<long>>([1]), earlier: default, new StateTrail());
+                format.Read<GrainState<List<long>>>(output.WrittenMemory, new StateTrail());
+                serializer.Deserialize<GrainState<long>>(serializer.Serialize(new GrainState<long>(1)));
+            });
 
             // An application's settings may reject the sample, which must not stop the silo.
             lifecycle.On(SiloSteps.Providers, _ => Task.WhenAny(used));

@@ -1,10 +1,6 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Newtonsoft.Json.Linq;
 using Orleans.Storage;
 using RaftOrleans.Grains.Tests.Hosting;
-using RaftOrleans.Lab;
-using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
@@ -19,7 +15,6 @@ public sealed class ProviderConventionTests
     [InlineData($"{Section}:ServiceKey=redis", "ServiceKey is not a setting and has no effect; Raft uses no database")]
     [InlineData($"{Section}:NumStorageGrains=3", "NumStorageGrains is not a setting and has no effect; Groups says")]
     [InlineData($"{Section}:GrainStorageSerializer=binary", "name its key in SerializerKey")]
-    [InlineData($"{Section}:SerializerKey=unknown", "is 'unknown', but no IGrainStorageSerializer has that key")]
     [InlineData("named-options", "RaftGrainStorageOptions.DeleteStateOnClear is set after the grain storage 'Default' was added")]
     [InlineData("memory-options", "MemoryGrainStorageOptions are set for 'Default', but that is a Raft storage")]
     public void A_setting_without_effect_is_named_at_the_start_with_what_to_use(string line, string warning)
@@ -71,32 +66,14 @@ public sealed class ProviderConventionTests
     }
 
     [Fact]
-    public async Task The_chosen_serializer_takes_over_when_no_earlier_program_can_return()
+    public async Task A_key_without_a_serializer_stops_the_start()
     {
-        VersionRange program = new(1, ClusterVersions.Conventions - 1);
-        await using FoundedCluster cluster = new(
-            founders: 1, TestPorts.Take, ($"{Section}:ProviderType", "Raft"), ($"{Section}:SerializerKey", "binary"));
-        cluster.Application = builder => builder.Services
-            .AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary")
-            .PostConfigure<RaftGrainsOptions>(options => options.Versions = program);
-        await cluster.StartAsync(0);
-        await WriteAsync(cluster[0], "old", new Purse { Items = { ["cap"] = 1 } });
-        await cluster.StopAsync(0);
-        program = VersionRange.Current;
-        await cluster.StartAsync(0);
-        Exception refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => WriteAsync(cluster[0], "between"));
+        using ExistingApplication application = new();
 
-        // The refused write has not waited for its group, and a version rises only when the silos of all groups are known.
-        await cluster.UntilAsync(static report => report is { Groups: > 0, GroupsWithoutLeader: 0, NodesDown: 0 }, "the nodes run");
-        await cluster.Cluster.FinishUpgradeAsync();
-        await WriteAsync(cluster[0], "new");
-        await cluster.StopAsync(0);
-        await cluster.StartAsync(0);
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => application.RunAsync(
+            $"data {ExistingApplication.RaftStorage} {Section}:SerializerKey=unknown orleans", static (_, _) => Task.CompletedTask));
 
-        Assert.Contains("would lose Purse._coins", refusal.Message, StringComparison.Ordinal);
-        Assert.True(cluster[0].Get<SiloGate>().Gate.HasSkippedConventions);
-        Assert.Equal("0 coins, cap", await ReadAsync(cluster[0], "old"));
-        Assert.Equal("10 coins, hat", await ReadAsync(cluster[0], "new"));
+        Assert.Contains("is 'unknown', but no IGrainStorageSerializer has that key", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,23 +89,8 @@ public sealed class ProviderConventionTests
         Assert.False(Directory.Exists(application.Data));
     }
 
-    [Fact]
-    public async Task The_default_serializer_warns_of_a_stored_member_that_the_class_lacks()
-    {
-        using ExistingApplication application = new();
-
-        await application.RunAsync("storage", static async (host, _) =>
-        {
-            GrainState<JObject> earlier = new(new JObject { ["Balance"] = 100 });
-            await host.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", "a"), earlier);
-            Assert.Equal("0 coins, ", await ReadAsync(host, "a"));
-        });
-
-        Assert.Single(application.Log.Take(), static line => line.Contains($"'Balance', which {typeof(Purse)}", StringComparison.Ordinal));
-    }
-
-    private static Task WriteAsync(IHost silo, string key, Purse? purse = null) =>
-        silo.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", key), new GrainState<Purse>(purse ?? Purse.WithHat()));
+    private static Task WriteAsync(IHost silo, string key) =>
+        silo.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", key), new GrainState<Purse>(Purse.WithHat()));
 
     private static async Task<string> ReadAsync(IHost silo, string key)
     {

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
@@ -65,16 +64,38 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         ProviderGroups providers = await ProviderGroups.FindAsync(services, cancellationToken);
         DocumentTarget target = await providers.OpenAsync(name, cancellationToken);
         int version = await providers.GetVersionAsync(cancellationToken);
-        StateSerializer states = new(
-            new SerializerChoice(name, new(StateMark.ForOptions(serializer), serializer), services) { StandsForAnyOfItsClass = true },
-            json: null,
-            new StorageVersion(() => version, static () => false, Task.CompletedTask),
-            services.GetRequiredService<ILogger<StateSerializer>>());
+        StateSerializer states = await AskForSerializerAsync(name, serializer, version, cancellationToken);
         StorageGroups groups = new(name, target.Groups, target.MaxBytes);
         return new DocumentGrainStorage(groups, states, services.GetRequiredService<IActivatorProvider>(), StorageGroups.NameOf)
         {
             DeletesOnClear = false,
         };
+    }
+
+    /// <summary>The states must get the mark under which the silos look for their reader.</summary>
+    private async Task<StateSerializer> AskForSerializerAsync(
+        string name, IGrainStorageSerializer given, int version, CancellationToken cancellationToken)
+    {
+        if (version < ClusterVersions.WholeStates)
+        {
+            throw new LabException(
+                LabFailure.Conflict,
+                $"opening a storage needs version {ClusterVersions.WholeStates} of the cluster; run: raft upgrade finish");
+        }
+
+        ISurveyGrain survey = services.GetRequiredService<IGrainFactory>().GetGrain<ISurveyGrain>(0);
+        StateMark mark = StateMark.Of(await GrainCall.Run(survey.GetMark(name), "the cluster", services.GetClock(), cancellationToken));
+        if (!mark.Fits(given))
+        {
+            throw new LabException(
+                LabFailure.Conflict, $"the silos write grain storage '{name}' with {mark.Class}, not with {given.GetType().Name}");
+        }
+
+        bool isWhole = mark == StateMark.Whole;
+        return new StateSerializer(
+            new SerializerChoice(name, new(isWhole ? StateMark.OrleansJson : mark, given), services) { HasOrleansDefault = isWhole },
+            ActivatorUtilities.GetServiceOrCreateInstance<DefaultFormat>(services),
+            new StorageVersion(() => version, static () => false, Task.CompletedTask));
     }
 
     /// <returns>None for a cluster that cannot tell them. Its quotas then stop the import when they are reached.</returns>

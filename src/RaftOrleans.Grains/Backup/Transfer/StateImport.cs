@@ -26,6 +26,10 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
         {
             // A silo marks a group when it first uses it. If it did that later, all imported states would count as earlier ones.
             await Task.WhenAll(_plan.GroupsOfStorages.Select(group => group.PutAsync(StorageSpread.MarkName, 0, default, cancellationToken)));
+
+            // The imported states may have other serializers than the record names.
+            await Task.WhenAll(_plan.GroupsOfStorages.Select(
+                group => group.DeleteAsync(MarkWatch.RecordName, DocumentCommand.AnyVersion, cancellationToken)));
         }
 
         if (options.DryRun || _earlier.Count == 0)

@@ -27,6 +27,8 @@ internal sealed partial class ActivationFence(
 
     public static IEnumerable<string> Records => [Transactional, JournalAsLog, JournalAsState];
 
+    public static bool IsTransactional<T>() => Kind<T>.Name == Transactional;
+
     public static bool Protects<T>() => Kind<T>.Name is Transactional or JournalAsLog or JournalAsState;
 
     /// <exception cref="InconsistentStateException">Another activation has the state.</exception>
@@ -108,7 +110,7 @@ internal sealed partial class ActivationFence(
     }
 
     /// <returns>The calling activation, if the state is its own transactional record.</returns>
-    private IGrainContext? HolderOf<T>(GrainId grain) => Kind<T>.Name == Transactional ? CallerIf(grain) : null;
+    private IGrainContext? HolderOf<T>(GrainId grain) => IsTransactional<T>() ? CallerIf(grain) : null;
 
     private IGrainContext? CallerIf(GrainId grain) => activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 using RaftOrleans.Values;
@@ -8,15 +7,12 @@ namespace RaftOrleans.Grains;
 /// <summary>Wraps the documents for one call on a state that is neither transactional nor journaled. Only test silos have one.</summary>
 internal delegate IDocuments PlainStateFilter(IDocuments documents);
 
-/// <summary>Grain storage in documents, one for each state of a grain. The ETag is the version of the document.</summary>
+/// <summary>Grain storage in documents, one for each state of a grain. <see cref="StateTag"/> is its ETag.</summary>
 /// <param name="nameOf">Names the document of a state, by the state's name and its grain.</param>
 internal sealed class DocumentGrainStorage(
     IDocuments documents, IGrainStorageSerializer serializer, IActivatorProvider activators, Func<string, GrainId, string> nameOf)
     : IGrainStorage, ILifecycleParticipant<ISiloLifecycle>
 {
-    /// <summary>No document ever has this version.</summary>
-    private const long ForeignVersion = long.MaxValue;
-
     /// <summary>Whether clearing removes the document. Otherwise an empty one stays until it is collected, and older writers are fenced.</summary>
     public bool DeletesOnClear { get; init; } = true;
 
@@ -56,12 +52,13 @@ internal sealed class DocumentGrainStorage(
     {
         await WhenVersionIsKnown(cancellationToken);
         HeldJournal? journal = Fence?.JournalOf<T>(grainId);
+        ReadOnlyMemory<byte> earlier = await ReadReplacedAsync<T>(stateName, grainId, grainState.ETag, cancellationToken);
         ReadOnlyMemory<byte>? bytes = null;
         try
         {
-            bytes = Serialize(stateName, grainId, grainState);
+            (bytes, StateView? view) = Serialize(stateName, grainId, grainState.State, earlier);
             journal?.BeginWrite();
-            await ReplaceAsync(stateName, grainId, grainState, bytes.Value, cancellationToken);
+            await ReplaceAsync(stateName, grainId, grainState, bytes.Value, view, cancellationToken);
         }
         catch (Exception failure) when (journal is not null && (bytes is null || failure is RaftQuotaExceededException))
         {
@@ -70,7 +67,6 @@ internal sealed class DocumentGrainStorage(
         }
 
         journal?.Note(VersionOf(grainState.ETag), bytes.Value);
-        States?.Forget(grainState);
         grainState.RecordExists = true;
     }
 
@@ -84,7 +80,7 @@ internal sealed class DocumentGrainStorage(
         // An empty document hides the state under an earlier name.
         if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId, cancellationToken)).IsEmpty)
         {
-            await ReplaceAsync(stateName, grainId, grainState, default, cancellationToken);
+            await ReplaceAsync(stateName, grainId, grainState, default, view: null, cancellationToken);
         }
         else if (await CancellableDocuments.Of(For(grainState), cancellationToken).RemoveAsync(name, VersionOf(grainState.ETag)))
         {
@@ -92,11 +88,10 @@ internal sealed class DocumentGrainStorage(
         }
         else
         {
-            throw await ChangedAsync(name, grainState.ETag, cancellationToken);
+            throw await ChangedAsync<T>(name, grainId, grainState.ETag, cancellationToken);
         }
 
         Fence?.JournalOf<T>(grainId)?.Note(VersionOf(grainState.ETag), default);
-        States?.Forget(grainState);
         grainState.RecordExists = false;
         grainState.State = NewState<T>();
     }
@@ -107,11 +102,12 @@ internal sealed class DocumentGrainStorage(
         await WhenVersionIsKnown(cancellation);
         (IDocuments held, string name) = (For(grainState), nameOf(stateName, grain));
         HeldJournal? journal = fence?.JournalOf<T>(grain);
-        T? state = default;
+        (T? state, StateView? view) = (default, null);
         Document found = fence is null
             ? await ReadAsync()
             : await fence.LoadAsync<T>(new FencedLoad(held, ReadAsync, IsCrowdedAsync), stateName, grain, cancellation);
-        (grainState.RecordExists, grainState.ETag, grainState.State) = (!found.Content.IsEmpty, TagOf(found.Version), state);
+        (grainState.RecordExists, grainState.ETag, grainState.State) =
+            (!found.Content.IsEmpty, new StateTag(found.Version, view).Text, state);
         journal?.Note(found.Version, found.Content);
 
         // A state that cannot be deserialized fails here, before the fence writes.
@@ -121,7 +117,7 @@ internal sealed class DocumentGrainStorage(
             bytes = version == 0 ? await ReadEarlierAsync(stateName, grain, cancellation) : bytes;
             try
             {
-                state = Deserialize(bytes, grainState);
+                (state, view) = Deserialize<T>(bytes, grain);
             }
             catch (Exception failure) when (journal is not null)
             {
@@ -137,30 +133,45 @@ internal sealed class DocumentGrainStorage(
 
     private Task WhenVersionIsKnown(CancellationToken cancellation) => States?.Ready.WaitAsync(cancellation) ?? Task.CompletedTask;
 
-    private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grain, IGrainState<T> holder)
+    /// <returns>Empty unless the write must keep members that this build lacks. A write over another version fails anyway.</returns>
+    private async ValueTask<ReadOnlyMemory<byte>> ReadReplacedAsync<T>(
+        string stateName, GrainId grain, string? etag, CancellationToken cancellation)
     {
-        StateTypes<T>.RequireUnchanged(holder.State);
-        ReadOnlyMemory<byte> bytes = (States?.Serialize(holder.State, holder) ?? serializer.Serialize(holder.State)).ToMemory();
-        (documents as StorageGroups)?.RequireFit(stateName, grain, bytes);
-        return bytes;
-    }
-
-    private T Deserialize<T>(ReadOnlyMemory<byte> bytes, IGrainState<T> holder)
-    {
-        States?.Forget(holder);
-        T? state = default;
-        if (!bytes.IsEmpty)
+        StateTag tag = StateTag.Parse(etag);
+        if (tag.Version == 0 || States?.NeedsEarlier(grain.Type, tag.View) != true)
         {
-            state = States is null ? serializer.Deserialize<T>(bytes) : States.Deserialize<T>(new BinaryData(bytes), holder);
+            return default;
         }
 
+        string name = nameOf(stateName, grain);
+        (long version, ReadOnlyMemory<byte> bytes) = await CancellableDocuments.Of(documents, cancellation).ReadAsync(name);
+        return version != tag.Version ? default
+            : States.HasSeenAll<T>(tag.View, bytes, grain.Type) ? bytes
+            : throw new InconsistentStateException($"'{name}' was read by a build that lacks some of its members", TagOf(version), etag);
+    }
+
+    private (ReadOnlyMemory<byte> Bytes, StateView? View) Serialize<T>(
+        string stateName, GrainId grain, T? state, ReadOnlyMemory<byte> earlier)
+    {
+        StateTypes<T>.RequireUnchanged(state);
+        (ReadOnlyMemory<byte> bytes, StateView? view) =
+            States?.Write(state, grain.Type, earlier) ?? (serializer.Serialize(state).ToMemory(), null);
+        (documents as StorageGroups)?.RequireFit(stateName, grain, bytes);
+        return (bytes, view);
+    }
+
+    private (T State, StateView? View) Deserialize<T>(ReadOnlyMemory<byte> bytes, GrainId grain)
+    {
+        (T? state, StateView? view) =
+            bytes.IsEmpty ? default : States?.Read<T>(bytes, grain.Type) ?? (serializer.Deserialize<T>(bytes), null);
         state ??= NewState<T>();
         StateTypes<T>.RequireUnchanged(state);
-        return state;
+        return (state, view);
     }
 
     private async Task ReplaceAsync<T>(
-        string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
+        string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, StateView? view,
+        CancellationToken cancellation)
     {
         string name = nameOf(stateName, grain);
         IDocuments target = CancellableDocuments.Of(For(grainState), cancellation);
@@ -169,10 +180,10 @@ internal sealed class DocumentGrainStorage(
             : target.WriteAsync(name, VersionOf(grainState.ETag), bytes);
         if (await write is not { } version)
         {
-            throw await ChangedAsync(name, grainState.ETag, cancellation);
+            throw await ChangedAsync<T>(name, grain, grainState.ETag, cancellation);
         }
 
-        grainState.ETag = TagOf(version);
+        grainState.ETag = new StateTag(version, view).Text;
     }
 
     private async ValueTask<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain, CancellationToken cancellation) =>
@@ -188,15 +199,15 @@ internal sealed class DocumentGrainStorage(
 
     private T NewState<T>() => activators.GetActivator<T>().Create();
 
-    public static string? TagOf(long version) => version == 0 ? null : version.ToString(CultureInfo.InvariantCulture);
+    public static string? TagOf(long version) => new StateTag(version).Text;
 
-    public static long VersionOf(string? tag) => string.IsNullOrEmpty(tag)
-        ? 0
-        : long.TryParse(tag, NumberStyles.None, CultureInfo.InvariantCulture, out long version) && version > 0 ? version : ForeignVersion;
+    public static long VersionOf(string? tag) => StateTag.Parse(tag).Version;
 
-    private async Task<InconsistentStateException> ChangedAsync(string name, string? expected, CancellationToken cancellation)
+    private async Task<InconsistentStateException> ChangedAsync<T>(
+        string name, GrainId grain, string? expected, CancellationToken cancellation)
     {
-        string? stored = TagOf((await CancellableDocuments.Of(documents, cancellation).ReadAsync(name)).Version);
+        (long version, ReadOnlyMemory<byte> bytes) = await CancellableDocuments.Of(documents, cancellation).ReadAsync(name);
+        string? stored = new StateTag(version, States?.FindView<T>(bytes, grain.Type)).Text;
         string how = stored is null && !DeletesOnClear ? "may have been changed by another writer, and is cleared" : "was changed by another writer";
         return new InconsistentStateException($"'{name}' {how}", stored ?? "none", expected ?? "none");
     }

@@ -16,6 +16,9 @@ internal sealed class StorageLayout(string storage, string prefix, int count)
     /// <summary>Null until Orleans has created the storage.</summary>
     public StorageGroups? Documents { get; set; }
 
+    /// <inheritdoc cref="Documents"/>
+    public StateSerializer? States { get; set; }
+
     public string[] Groups => field ??= [.. Spread.Groups];
 
     /// <summary>The last group comes first, so that the list of groups shows their number as soon as one exists.</summary>

@@ -1,3 +1,5 @@
+using Newtonsoft.Json;
+using Newtonsoft.Json.Serialization;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -8,19 +10,21 @@ namespace RaftOrleans.Grains;
 /// the usual one could have written. So the bytes tell their writer: the usual one has the metadata, the nulls and the scalars, and the
 /// chosen one has the rest. Today's class and settings never pick a reader. They only stop a read where they contradict the bytes.
 /// </remarks>
-/// <param name="json">Orleans' JSON serializer, if it is the application's default.</param>
 /// <param name="hasAlwaysIgnoredChoice">Whether the cluster has never had version 8.</param>
-internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json, Func<bool> hasAlwaysIgnoredChoice)
+internal sealed class EarlierReaders(SerializerChoice choice, FormCatalog catalog, Func<bool> hasAlwaysIgnoredChoice)
 {
     /// <summary>The value of the setting that names the usual serializer.</summary>
     public const string UsualKey = "Default";
 
+    private const string NoChosen = $"the default serializer has not written it, and the storage has no {SerializerChoice.KeySetting}";
     private const string Setting = nameof(RaftGrainStorageOptions.EarlierSerializerKey);
+
+    private readonly OnlySettable _settable = new(catalog);
 
     private IGrainStorageSerializer Usual => choice.Usual.Serializer;
 
-    /// <summary>Null unless the usual serializer is Orleans' JSON with the settings that the application has registered.</summary>
-    private DefaultJson? UsualJson => json?.Serializer == Usual ? json : null;
+    /// <summary>Whether the usual serializer is Orleans' JSON with the settings that the application has registered.</summary>
+    private bool IsUsualJson => Usual is JsonGrainStorageSerializer && choice.Usual.Mark.IsDefault;
 
     private bool SettingNamesUsual => UsualKey.Equals(choice.EarlierKey, StringComparison.OrdinalIgnoreCase);
 
@@ -34,19 +38,18 @@ internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json,
         }
 
         // An application may have moved its serializer from the key to the options, or made it the default.
-        bool mayHaveMoved = choice.MissingKey is null && UsualJson is null;
-        return mayHaveMoved ? Usual : throw Undecided(WhyNoChosen());
+        return IsUsualJson ? throw Undecided(NoChosen) : Usual;
     }
 
     /// <summary>For a state without any mark.</summary>
     /// <exception cref="OrleansConfigurationException">The stored facts do not tell.</exception>
-    public IGrainStorageSerializer ForUnmarked(ReadOnlySpan<byte> bytes, Type type)
+    public IGrainStorageSerializer ForUnmarked(ReadOnlyMemory<byte> bytes, Type type)
     {
-        JsonShape shape = JsonShapes.Of(bytes);
+        JsonShape shape = JsonShapes.Of(bytes.Span);
         if (shape == JsonShape.Typed)
         {
             bool hasBeenReplaced = Usual is SystemTextJsonGrainStorageSerializer or OrleansGrainStorageSerializer;
-            return hasBeenReplaced ? choice.OrleansJson : Usual;
+            return hasBeenReplaced ? choice.ReaderOf(StateMark.OrleansJson)! : Usual;
         }
 
         if (Usual is not JsonGrainStorageSerializer)
@@ -54,7 +57,7 @@ internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json,
             return ForEither("the storage's default serializer could have written any bytes");
         }
 
-        bool mayBeUsual = shape != JsonShape.NotJson && UsualJson?.MayWrite(type, shape) != false;
+        bool mayBeUsual = shape != JsonShape.NotJson && (!IsUsualJson || MayWrite(type, shape));
         return (shape, mayBeUsual) switch
         {
             (JsonShape.Metadata or JsonShape.Null, _) or (JsonShape.Scalar, true) => Usual,
@@ -76,7 +79,7 @@ internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json,
     }
 
     /// <summary>For bytes that Orleans' JSON serializer does not write.</summary>
-    private IGrainStorageSerializer ForOtherThanUsual(ReadOnlySpan<byte> bytes, Type type, JsonShape shape)
+    private IGrainStorageSerializer ForOtherThanUsual(ReadOnlyMemory<byte> bytes, Type type, JsonShape shape)
     {
         if (SettingNamesUsual && shape != JsonShape.NotJson)
         {
@@ -88,15 +91,46 @@ internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json,
             return chosen;
         }
 
-        if (choice.MissingKey is not null || shape == JsonShape.NotJson)
+        if (shape == JsonShape.NotJson)
         {
-            throw Undecided(WhyNoChosen());
+            throw Undecided(NoChosen);
         }
 
         // Users import such JSON for the default serializer. But it may also be left by a key that the application has dropped.
-        return UsualJson!.Members.FindIn(bytes, type) is [var lost, ..]
-            ? throw Undecided($"the default serializer has not written it, and would drop its member '{lost.Member}'")
-            : Usual;
+        JsonSerializer strict = JsonSerializer.Create(catalog.Settings);
+        (strict.MissingMemberHandling, strict.ContractResolver) = (MissingMemberHandling.Error, _settable);
+        try
+        {
+            strict.Deserialize(new StreamReader(new BinaryData(bytes).ToStream()), type);
+            return Usual;
+        }
+        catch (JsonSerializationException failure)
+        {
+            throw Undecided($"the default serializer has not written it, and would drop a part: {failure.Message}");
+        }
+    }
+
+    /// <summary>Whether Orleans' JSON can give a state of this class that shape. It looks at no instance.</summary>
+    private bool MayWrite(Type type, JsonShape shape)
+    {
+        bool namesObjects = catalog.Labels.HasFlag(TypeNameHandling.Objects)
+            || (catalog.Ids.HasFlag(PreserveReferencesHandling.Objects) && !type.IsValueType);
+        try
+        {
+            return catalog.ContractOf(type) switch
+            {
+                { InternalConverter: not null } or JsonContainerContract { ItemConverter: not null } => true,
+                JsonContract contract when catalog.HasConverter(contract) => true,
+                JsonPrimitiveContract => shape == JsonShape.Scalar,
+                JsonArrayContract => shape == JsonShape.Array && !catalog.Labels.HasFlag(TypeNameHandling.Arrays),
+                _ => shape == JsonShape.Object && !namesObjects,
+            };
+        }
+        catch (JsonException)
+        {
+            // It rejects the class itself, as for two members of one name, so it writes no such state.
+            return false;
+        }
     }
 
     private IGrainStorageSerializer? FindChosen(JsonShape shape)
@@ -121,13 +155,31 @@ internal sealed class EarlierReaders(SerializerChoice choice, DefaultJson? json,
             + " register it with AddKeyedSingleton");
     }
 
-    private string WhyNoChosen() => choice.MissingKey is { } key
-        ? $"the default serializer has not written it, and no {nameof(IGrainStorageSerializer)} has the"
-            + $" {SerializerChoice.KeySetting} '{key}'"
-        : $"the default serializer has not written it, and the storage has no {SerializerChoice.KeySetting}";
-
     private OrleansConfigurationException Undecided(string cause) => new(
         $"a state in grain storage '{choice.Storage}' does not name its serializer and cannot be read, because {cause}; register the"
         + $" serializer that wrote it with AddKeyedSingleton, and set {Setting} of the storage to its key, or to"
         + $" '{UsualKey}' for the default one");
+
+    /// <summary>Hides the members that hold a value, but which Orleans' JSON skips without a word because it cannot set them.</summary>
+    private sealed class OnlySettable(FormCatalog catalog) : DefaultContractResolver
+    {
+        protected override JsonContract CreateContract(Type objectType)
+        {
+            if (catalog.ContractOf(objectType) is not JsonObjectContract own)
+            {
+                return catalog.ContractOf(objectType);
+            }
+
+            JsonObjectContract settable = CreateObjectContract(objectType);
+            settable.MissingMemberHandling =
+                catalog.HasConverter(own) || own.ExtensionDataSetter is not null ? MissingMemberHandling.Ignore : null;
+            settable.Properties.Clear();
+            own.Properties.Where(one => !one.Ignored && !IsSkipped(one)).ToList().ForEach(settable.Properties.Add);
+            return settable;
+
+            bool IsSkipped(JsonProperty one) => !one.Writable && (one.PropertyType!.IsValueType || one.PropertyType == typeof(string))
+                && own.CreatorParameters.GetClosestMatchProperty(one.PropertyName!) is null
+                && Array.Exists(catalog.LayoutOf(objectType).Slots, slot => slot.Name == one.PropertyName);
+        }
+    }
 }

@@ -12,6 +12,7 @@ internal sealed class StateMark
     private const string OfAll = "default";
     private const string OfOptions = "options";
     private const string OfKey = "key";
+    private const string OfLibrary = "whole";
 
     private readonly byte[] _bytes;
 
@@ -21,12 +22,18 @@ internal sealed class StateMark
         (Name, _bytes) = (name, [.. Start, .. Encoding.UTF8.GetBytes(name), 0]);
         IsDefault = parts[0] == OfAll;
         IsInOptions = parts[0] == OfOptions;
-        Class = name == OfAll ? nameof(JsonGrainStorageSerializer) : parts.ElementAtOrDefault(1);
+        Class = name is OfAll or OfLibrary ? nameof(JsonGrainStorageSerializer) : parts.ElementAtOrDefault(1);
         Key = parts is [OfKey, _, string key] ? key : null;
     }
 
     /// <summary>The only mark of 0.5.0. It stands for whichever serializer the settings chose at that time.</summary>
     public static StateMark Chosen { get; } = new("chosen");
+
+    /// <summary>The mark of the default format. There is no other instance of this name.</summary>
+    public static StateMark Whole { get; } = new(OfLibrary);
+
+    /// <summary>The mark of Orleans' JSON serializer as the application's default.</summary>
+    public static StateMark OrleansJson { get; } = new(OfAll);
 
     public string Name { get; }
 
@@ -47,9 +54,11 @@ internal sealed class StateMark
     public bool IsChosen => Name == Chosen.Name;
 
     /// <summary>The first version of the cluster whose programs all read it.</summary>
-    public int Version => IsChosen ? ClusterVersions.Conventions : ClusterVersions.Marks;
+    public int Version => this == Whole ? ClusterVersions.WholeStates : ClusterVersions.Marks;
 
     private static ReadOnlySpan<byte> Start => "\0raft:"u8;
+
+    public static StateMark Of(string name) => name == OfLibrary ? Whole : new(name);
 
     public static StateMark ForDefault(IGrainStorageSerializer serializer) =>
         new(serializer.GetType() == typeof(JsonGrainStorageSerializer) ? OfAll : $"{OfAll}/{serializer.GetType().Name}");
@@ -64,8 +73,8 @@ internal sealed class StateMark
     /// <returns>Null unless a mark can have this name.</returns>
     public static StateMark? Parse(string name)
     {
-        bool isKnown = name.Split('/', 3) is ["chosen" or OfAll] or [OfAll or OfOptions, not ""] or [OfKey, not "", not ""];
-        return isKnown && !name.Any(char.IsControl) && Encoding.UTF8.GetByteCount(name) <= MaxNameBytes ? new StateMark(name) : null;
+        bool isKnown = name.Split('/', 3) is ["chosen" or OfAll or OfLibrary] or [OfAll or OfOptions, not ""] or [OfKey, not "", not ""];
+        return isKnown && !name.Any(char.IsControl) && Encoding.UTF8.GetByteCount(name) <= MaxNameBytes ? Of(name) : null;
     }
 
     /// <returns>No mark for a state that was stored without one.</returns>
@@ -77,7 +86,7 @@ internal sealed class StateMark
             return (null, stored);
         }
 
-        StateMark mark = new(Encoding.UTF8.GetString(stored.Span.Slice(Start.Length, length)));
+        StateMark mark = Of(Encoding.UTF8.GetString(stored.Span.Slice(Start.Length, length)));
         return (mark, stored[(Start.Length + length + 1)..]);
     }
 

@@ -16,11 +16,12 @@ internal sealed class ApplicationBuild : IDisposable
     private const string Section = "Orleans:GrainStorage:Default";
 
     private readonly IHost _host;
+    private readonly IServiceCollection _registered;
 
     /// <remarks>
     /// <c>key=json</c>, <c>key=binary</c> or <c>key=newtonsoft</c> is its SerializerKey, and <c>earlier=</c> its EarlierSerializerKey.
     /// <c>unregistered</c> drops the keyed serializers, and <c>swapped</c> gives the key json to the binary one. <c>untyped</c> switches
-    /// off $type and $id, and <c>json-default</c> makes System.Text.Json the default.
+    /// off $type and $id, and <c>json-default</c> makes System.Text.Json the default. <c>options</c> puts it into the named options.
     /// </remarks>
     public ApplicationBuild(string setUp, string provider = "Raft", Action<IServiceCollection>? more = null)
     {
@@ -49,6 +50,12 @@ internal sealed class ApplicationBuild : IDisposable
                 .AddKeyedSingleton<IGrainStorageSerializer, JsonGrainStorageSerializer>("newtonsoft");
         }
 
+        if (words.Contains("options"))
+        {
+            builder.Services.AddOptions<RaftGrainStorageOptions>("Default").Configure<IServiceProvider>(static (options, all) =>
+                options.GrainStorageSerializer = all.GetRequiredKeyedService<IGrainStorageSerializer>("json"));
+        }
+
         builder.Services.PostConfigure<OrleansJsonSerializerOptions>(options =>
         {
             JsonSerializerSettings settings = options.JsonSerializerSettings;
@@ -59,7 +66,7 @@ internal sealed class ApplicationBuild : IDisposable
             }
         });
         more?.Invoke(builder.Services);
-        _host = builder.Build();
+        (_registered, _host) = (builder.Services, builder.Build());
 
         string? ValueOf(string name) => words.FirstOrDefault(word => word.StartsWith(name, StringComparison.Ordinal))?[name.Length..];
     }
@@ -72,11 +79,10 @@ internal sealed class ApplicationBuild : IDisposable
     public Type? Account { get; set; }
 
     /// <summary>The serializer that the storage has after a start.</summary>
-    public StateSerializer Open(int version = ClusterVersions.Marks, bool hasSkippedConventions = false)
+    public StateSerializer Open(int version = ClusterVersions.WholeStates, bool hasSkippedConventions = false)
     {
         RaftGrainStorageOptions named = Services.GetRequiredService<IOptionsMonitor<RaftGrainStorageOptions>>().Get("Default");
-        return StorageSerializers.Open(
-            Services,
+        return new StorageSerializers(_registered, Services).Open(
             "Default",
             new RaftGrainStorageOptions { EarlierSerializerKey = named.EarlierSerializerKey },
             new StorageVersion(() => version, () => hasSkippedConventions, Task.CompletedTask));

@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
 using RaftOrleans.Lab;
 
@@ -33,13 +34,11 @@ public sealed class EarlierStateTests
     }
 
     [Theory]
-    [InlineData(Plain, "key=json unregistered")]
     [InlineData(Plain, "none")]
     [InlineData(Plain, "key=binary")]
     [InlineData(Plain, "key=json untyped")]
     [InlineData(Plain, "key=json json-default")]
     [InlineData(Plain, "key=json earlier=mistyped")]
-    [InlineData(Marked, "key=json unregistered")]
     [InlineData(Marked, "none")]
     [InlineData(Marked, "key=binary")]
     [InlineData(" \u0001\u0002", "none")]
@@ -58,12 +57,9 @@ public sealed class EarlierStateTests
     [InlineData(Typed, "none")]
     [InlineData(Typed, "key=json")]
     [InlineData(Typed, "key=binary earlier=json")]
-    [InlineData(Typed, "key=json unregistered")]
-    [InlineData(Typed, "key=binary json-default")]
     [InlineData(Plain, "none")]
     [InlineData(Plain, "untyped")]
     [InlineData(Plain, "json-default")]
-    [InlineData(Plain, "key=json unregistered untyped")]
     [InlineData(Plain, "key=binary untyped earlier=default")]
     [InlineData("""{"Balance":100,"Obsolete":1}""", "earlier=Default")]
     public void A_state_of_the_default_serializer_stays_readable(string stored, string setUp)
@@ -76,7 +72,6 @@ public sealed class EarlierStateTests
     [Theory]
     [InlineData("key=binary")]
     [InlineData("key=json")]
-    [InlineData("key=json unregistered")]
     public void So_do_its_single_values_and_collections(string setUp)
     {
         using ApplicationBuild build = new(setUp);
@@ -91,13 +86,16 @@ public sealed class EarlierStateTests
     }
 
     [Fact]
-    public void A_value_that_only_the_key_s_serializer_could_set_is_not_read_as_zero()
+    public void A_default_that_has_been_replaced_reads_its_states_once_it_is_registered()
     {
-        using ApplicationBuild build = new("key=json") { Account = typeof(GuardedAccount) };
+        using ApplicationBuild replaced = new("json-default");
+        using ApplicationBuild repaired = new("json-default", more: static services =>
+            services.AddKeyedSingleton<IGrainStorageSerializer, JsonGrainStorageSerializer>("raft:default"));
 
-        Exception refusal = Assert.Throws<OrleansConfigurationException>(() => Read<GuardedAccount>(build.Open(), Typed));
+        Exception refusal = Assert.Throws<OrleansConfigurationException>(() => Read<OpenAccount>(replaced.Open(), Typed));
 
-        Assert.Contains("would lose the value of 'Balance'", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("JsonGrainStorageSerializer>(\"raft:default\")", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(100, Read<OpenAccount>(repaired.Open(), Typed).Balance);
     }
 
     [Fact]
@@ -126,9 +124,7 @@ public sealed class EarlierStateTests
         Assert.Equal(hasSkipped, new ClusterMark(Guid.Empty, from).RaisedTo(to).RaisedTo(10).SkippedConventions);
 
     [Theory]
-    [InlineData("key=json", ClusterVersions.Conventions - 1, Typed)]
-    [InlineData("key=json", ClusterVersions.Conventions, Marked)]
-    [InlineData("none", ClusterVersions.Conventions, Typed)]
+    [InlineData("none", ClusterVersions.WholeStates, "\0raft:whole\0" + Typed)]
     [InlineData("none", ClusterVersions.Marks, "\0raft:default\0" + Typed)]
     [InlineData("json-default", ClusterVersions.Marks, "\0raft:default/SystemTextJsonGrainStorageSerializer\0" + Plain)]
     [InlineData("key=json", ClusterVersions.Marks, "\0raft:key/SystemTextJsonGrainStorageSerializer/json\0" + Plain)]

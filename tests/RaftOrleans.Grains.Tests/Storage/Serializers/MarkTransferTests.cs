@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Orleans.Storage;
 using RaftOrleans.Lab;
@@ -48,14 +49,53 @@ public sealed class MarkTransferTests : IDisposable
     [Fact]
     public async Task A_cluster_with_older_silos_imports_only_what_they_can_read()
     {
-        await using FoundedCluster cluster = await StartAsync("json", ClusterVersions.Conventions);
+        await using FoundedCluster cluster = await StartAsync("json", ClusterVersions.Marks);
 
-        ImportFormatException refusal = await Assert.ThrowsAsync<ImportFormatException>(() => ImportAsync(cluster[0], "default"));
+        ImportFormatException refusal = await Assert.ThrowsAsync<ImportFormatException>(() => ImportAsync(cluster[0], "whole"));
         await ImportAsync(cluster[0], "chosen");
 
         Assert.Contains("raft upgrade finish", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(100, await ReadAsync(cluster[0].Get<IGrainStorage>(), "line"));
         Assert.Equal("serializer", (await Assert.ThrowsAsync<ImportFormatException>(() => ImportAsync(cluster[0], "json"))).Field);
+    }
+
+    [Fact]
+    public async Task A_client_must_bring_the_serializer_that_the_silos_use()
+    {
+        await using FoundedCluster cluster = await StartAsync("json");
+        IGrainStorageSerializer binary = cluster[0].Services.GetRequiredKeyedService<IGrainStorageSerializer>("binary");
+
+        Exception refusal = await Assert.ThrowsAsync<LabException>(
+            () => cluster[0].Get<IRaftTransfer>().OpenStorageAsync("Default", binary));
+
+        Assert.Contains($"with {nameof(SystemTextJsonGrainStorageSerializer)}", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_silo_that_cannot_read_a_stored_mark_holds_the_rollout_before_any_grain_asks()
+    {
+        await using FoundedCluster cluster = await StartAsync("json");
+        await PayAsync(cluster[0].Get<IGrainStorage>(), "silo");
+        Action<HostApplicationBuilder> first = cluster.Application!;
+
+        // The first start finds the marks and records them, so the next ones start from that record.
+        Assert.Null(await RestartAsync(first));
+        string? obstacle = await RestartAsync(first + (static builder =>
+            builder.Services.AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("json")));
+
+        Assert.Contains("\"raft:key/SystemTextJsonGrainStorageSerializer/json\"", obstacle, StringComparison.Ordinal);
+        Assert.Equal(
+            obstacle, (await cluster[0].Get<HealthCheckService>().CheckHealthAsync()).Entries[RaftHealthChecks.Rollout].Description);
+        Assert.Null(await RestartAsync(first));
+
+        async Task<string?> RestartAsync(Action<HostApplicationBuilder> application)
+        {
+            await cluster.StopAsync(0);
+            cluster.Application = application;
+            await cluster.StartAsync(0);
+            await cluster[0].Get<MarkWatch>().Done;
+            return await cluster[0].Get<MarkWatch>().FindObstacleAsync(CancellationToken.None);
+        }
     }
 
     public void Dispose() => _directory.Dispose();
@@ -64,13 +104,13 @@ public sealed class MarkTransferTests : IDisposable
         new MemoryStream(Encoding.UTF8.GetBytes(
             $$$"""{"state":"account","type":"account","key":"line","serializer":"{{{serializer}}}","json":{"Balance":100}}""")));
 
-    private static async Task<FoundedCluster> StartAsync(string key, int version = ClusterVersions.Marks)
+    private static async Task<FoundedCluster> StartAsync(string key, int version = ClusterVersions.WholeStates)
     {
         FoundedCluster cluster = new(founders: 1, TestPorts.Take, ($"{Section}:ProviderType", "Raft"), ($"{Section}:SerializerKey", key));
         cluster.Application = builder => builder.Services
             .AddKeyedSingleton<IGrainStorageSerializer, SystemTextJsonGrainStorageSerializer>("json")
             .AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary")
-            .PostConfigure<RaftGrainsOptions>(options => options.Versions = new VersionRange(1, version));
+            .PostConfigure<RaftGrainsOptions>(options => options.Versions = new VersionRange(ClusterVersions.Marks, version));
         await cluster.StartAsync(0);
         return cluster;
     }

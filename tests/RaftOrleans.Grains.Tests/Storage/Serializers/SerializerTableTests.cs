@@ -19,14 +19,14 @@ public sealed class SerializerTableTests(ITestOutputHelper output) : IDisposable
     private static readonly string[] FirstSetUps = ["none", "untyped", "json-default", "key=newtonsoft", "key=json", "key=binary"];
 
     private static readonly string[] NextSetUps =
-        [.. FirstSetUps, "key=json untyped", "key=json json-default", "key=json swapped", "key=json unregistered", "unregistered"];
+        [.. FirstSetUps, "key=json untyped", "key=json json-default", "key=json swapped", "unregistered"];
 
     private readonly Dictionary<(string SetUp, string Provider), ApplicationBuild> _builds = [];
     private readonly Dictionary<string, (string Ours, string Theirs)> _rows = [];
     private IServiceProvider _silo = null!;
 
     [Fact]
-    public async Task Ours_gives_what_was_written_or_an_error_and_another_value_only_where_Orleans_does()
+    public async Task Ours_gives_what_was_written_or_an_error_and_another_value_only_through_a_serializer_of_the_application()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
             1, static silo => silo.AddRaftGrainStorageAsDefault().AddMemoryGrainStorage("memory"));
@@ -44,21 +44,26 @@ public sealed class SerializerTableTests(ITestOutputHelper output) : IDisposable
             output.WriteLine($"{row}: ours {ours}; Orleans {theirs}");
         }
 
-        Assert.All(_rows, row => Assert.True(IsAllowed(row.Value.Ours, row.Value.Theirs) || KeepsItsDefault(row.Key), $"{row}"));
+        Assert.All(_rows, row => Assert.True(IsRightOrError(row.Value.Ours) || HasLossyChoice(row.Key), $"{row}"));
         Assert.All(_rows.Where(static row => row.Value.Theirs == Right), row => Assert.True(
             row.Value.Ours == Right || HasNoReader(row.Key), $"{row} fails needlessly"));
         Assert.Equal((Right, Right), _rows["ComputingAccount: key=json to key=json"]);
         Assert.Equal((Right, Right), _rows["ComputingAccount: key=json to key=json untyped"]);
         Assert.Equal((Right, Error), _rows["GrownAccount: none to key=binary"]);
-        Assert.Equal((Right, Error), _rows["GrownAccount: key=binary to unregistered"]);
-        Assert.Equal((Error, Error), _rows["ComputingAccount: key=json to key=json unregistered"]);
-        Assert.Equal(("100, error", "0, 0"), _rows["ComputingAccount: key=json to none"]);
+        Assert.Equal((Error, Error), _rows["GrownAccount: key=binary to unregistered"]);
+        Assert.Equal((Right, "0, 0"), _rows["ComputingAccount: key=json to none"]);
+        Assert.Equal((Error, "0, 5"), _rows["RenamedAccount: none to none"]);
     }
 
     public void Dispose() => _builds.Values.ToList().ForEach(static build => build.Dispose());
 
-    private static bool IsAllowed(string ours, string theirs) => ours.Split(", ").Index().All(step =>
-        step.Item == Error || step.Item == Right.Split(", ")[step.Index] || step.Item == theirs.Split(", ").ElementAtOrDefault(step.Index));
+    private static bool IsRightOrError(string ours) =>
+        ours.Split(", ").Index().All(static step => step.Item == Error || step.Item == Right.Split(", ")[step.Index]);
+
+    /// <summary>Whether one of the builds has chosen a serializer that loses the balance on Orleans' storage too.</summary>
+    private bool HasLossyChoice(string row) => row.Split(": ")[1].Split(" to ").Select(static setUp => setUp.Split(' ')[0])
+        .Any(setUp => setUp is not ("none" or "untyped" or "unregistered")
+            && _rows[$"{row.Split(": ")[0]}: {setUp} to {setUp}"].Theirs != Right);
 
     /// <summary>
     /// Whether the writer of the state is gone, or loses its balance. Orleans' storage has another reader, which happens to fit.
@@ -70,13 +75,6 @@ public sealed class SerializerTableTests(ITestOutputHelper output) : IDisposable
             || (first == "json-default" && !next.Contains(first, StringComparison.Ordinal))
             || _rows[$"{account}: {first} to {first}"].Theirs != Right;
     }
-
-    /// <summary>
-    /// Orleans' storage does not start with a key that no serializer has. Ours continues as its default serializer always has.
-    /// </summary>
-    private bool KeepsItsDefault(string row) =>
-        row.Split(": ")[1].Split(" to ") is [("none" or "untyped") and var first, "key=json unregistered"]
-        && _rows[$"{row.Split(": ")[0]}: {first} to {first}"].Theirs.Split(", ")[0] == _rows[row].Ours.Split(", ")[0];
 
     private async Task AddRowsAsync<TFirst, TNext>()
         where TFirst : IAccount, new()

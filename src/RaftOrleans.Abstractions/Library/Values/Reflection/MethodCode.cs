@@ -30,6 +30,10 @@ internal static class MethodCode
     /// <summary>The same for taking a reference to a field.</summary>
     public static bool Refers(MethodBase? method, FieldInfo field) => Reaches(method, OpCodes.Ldflda, field);
 
+    /// <summary>The methods that a method calls itself.</summary>
+    public static IEnumerable<MemberInfo> Calls(MethodBase method) =>
+        Operands(method, OpCodes.Call).Concat(Operands(method, OpCodes.Callvirt));
+
     /// <summary>Whether the value that a constructor stores in a field may depend on its arguments. In doubt, it does.</summary>
     /// <remarks>An assignment runs from its <c>this</c> to its store. It is plain if it is in no branch, and loads no argument and no other member.</remarks>
     public static bool Computes(MethodBase constructor, FieldInfo field)

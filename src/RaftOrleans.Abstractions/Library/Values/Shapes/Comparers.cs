@@ -15,7 +15,7 @@ internal static class Comparers
     /// <summary>Names the comparer that the owner's constructor gives to this collection.</summary>
     public const string Initial = "initial";
 
-    private const string Default = "default";
+    public const string Default = "default";
     private const string Ordinal = "ordinal";
     private const string OrdinalIgnoreCase = "ordinalIgnoreCase";
     private const string Culture = "culture:";

@@ -1,0 +1,35 @@
+using System.Reflection;
+using System.Text.Json;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>A stored member of a class.</summary>
+/// <param name="Name">Its name in JSON.</param>
+/// <param name="Member">Its name in C#.</param>
+internal sealed record Slot(string Name, string Member, Place Place)
+{
+    public JsonEncodedText EncodedName { get; } = JsonEncodedText.Encode(Name, StateWriter.Encoder);
+
+    /// <summary>The field that holds the value, which no code of the class has to set. Null if only that code knows it.</summary>
+    public FieldInfo? Field { get; init; }
+
+    /// <summary>Null for a property that only takes the value of an earlier version.</summary>
+    public Func<object, object?>? Get { get; init; }
+
+    /// <summary>A setter that the class has written itself.</summary>
+    public Action<object, object?>? Set { get; init; }
+
+    /// <summary>Tells whether an instance stores the member; null if each does.</summary>
+    public Predicate<object>? IsWritten { get; init; }
+
+    /// <summary>Whether a read only sets its field, and cannot take its name for metadata.</summary>
+    public bool IsPlain => Field is not null && Set is null && IsWritten is null && !Name.StartsWith('$');
+
+    public bool IsAlwaysWritten => Get is not null && IsWritten is null;
+
+    /// <summary>Whether a name means this member, with the case and the underscores that fields and parameters have.</summary>
+    public bool Resembles(string name) => Resemble(name, Name) || Resemble(name, Member);
+
+    public static bool Resemble(string one, string other) =>
+        one.TrimStart('_').Equals(other.TrimStart('_'), StringComparison.OrdinalIgnoreCase);
+}
