@@ -35,7 +35,7 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
 
         async Task<RaftTransferSummary> ImportFromAsync(ProviderGroups providers)
         {
-            ImportLimits limits = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, await FindLimitsAsync(providers, cancellationToken));
+            ImportLimits limits = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, await FindLimitsAsync(cancellationToken));
             return await new StateImport(providers, input, options ?? new RaftImportOptions(), limits, cancellationToken).RunAsync();
         }
     }
@@ -99,14 +99,12 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
     }
 
     /// <returns>None for a cluster that cannot tell them. Its quotas then stop the import when they are reached.</returns>
-    private async Task<StateLimit[]> FindLimitsAsync(ProviderGroups providers, CancellationToken cancellationToken)
+    private async Task<StateLimit[]> FindLimitsAsync(CancellationToken cancellationToken)
     {
         (ISurveyGrain survey, TimeProvider time) = (services.GetRequiredService<IGrainFactory>().GetGrain<ISurveyGrain>(0), services.GetClock());
         try
         {
-            return await providers.GetVersionAsync(cancellationToken) >= ClusterVersions.Limits
-                ? await GrainCall.Run(survey.GetLimits(), "the cluster", time, cancellationToken)
-                : [];
+            return await GrainCall.Run(survey.GetLimits(), "the cluster", time, cancellationToken);
         }
         catch (LabException)
         {

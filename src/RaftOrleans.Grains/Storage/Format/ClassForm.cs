@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
+using RaftOrleans.Values;
 
 namespace RaftOrleans.Grains;
 
@@ -18,6 +19,7 @@ internal sealed class ClassForm : Form
     private readonly Dictionary<string, int> _numbers;
     private readonly string[] _removed;
     private bool? _isSure;
+    private bool? _mayWire;
 
     private ClassForm(FormCatalog catalog, JsonContract contract)
         : base(contract.UnderlyingType)
@@ -51,6 +53,10 @@ internal sealed class ClassForm : Form
     /// <summary>Whether its constructor needs nothing that only an owner's initializer has.</summary>
     public bool IsBuiltFromMembers => Parameters.Length > 0 && Array.TrueForAll(Parameters, static one => one.Slot >= 0);
 
+    /// <summary>Whether its constructor has code that may connect the objects in it, such as by a handler, a view or a parent.</summary>
+    public bool MayWire =>
+        _mayWire ??= _constructor is not null && HasCode(_constructor) && !Array.TrueForAll(Slots, static one => one.IsSimple);
+
     public bool IsImmutable => Array.TrueForAll(Slots, static slot => slot.Field?.IsInitOnly ?? slot.Set is null);
 
     /// <summary>
@@ -58,9 +64,9 @@ internal sealed class ClassForm : Form
     /// </summary>
     public override bool IsSure => _isSure ??= ClassLayout.IsTuple(Type)
         || (Layout is { Compared: [], Getters: [] }
-            && Array.TrueForAll(Slots, static slot => slot.Get is null || slot.IsPlain)
+            && Array.TrueForAll(Slots, slot => slot.Get is null || IsPlain(slot))
             && Contract is { OnDeserializingCallbacks.Count: 0, OnDeserializedCallbacks.Count: 0 }
-            && (Parameters.Length == 0 && HasConstructor ? Create([]) is not null : Layout.IsAllStored));
+            && (Parameters.Length == 0 && HasConstructor ? Create([]) is not null : Layout.IsAllStored && !MayWire));
 
     /// <returns>Null for a class that Orleans' JSON stores in another way than by its members, or whose fields belong to .NET.</returns>
     public static ClassForm? Create(FormCatalog catalog, JsonContract contract) =>
@@ -85,6 +91,14 @@ internal sealed class ClassForm : Form
         _constructor?.Invoke(bare, BindingFlags.DoNotWrapExceptions, null, arguments, null);
         return bare;
     }
+
+    private static bool HasCode(ConstructorInfo constructor) => MethodCode.Calls(constructor).Any(called => called is ConstructorInfo other
+        ? HasCode(other)
+        : !(called.IsDefined(typeof(CompilerGeneratedAttribute)) && called.DeclaringType!.IsAssignableFrom(constructor.DeclaringType)));
+
+    /// <summary>Whether a read only sets its field, and cannot take its name for metadata.</summary>
+    private bool IsPlain(Slot slot) =>
+        slot is { Field: not null, IsWritten: null, Name: not ['$', ..] } && (slot.Set is null || (Layout.IsAllStored && slot.IsSimple));
 
     private ConstructorInfo? FindConstructor() => Type.GetConstructors() is [var only] ? only : Type.GetConstructors()
         .Where(one => one.GetParameters().All(parameter => SlotOf(parameter) >= 0)).MaxBy(static one => one.GetParameters().Length);

@@ -53,7 +53,8 @@ internal sealed class ClassLayout
         Getters = Caches.Length == 0 ? [] : Array.FindAll(_properties, MayShowCache);
 
         bool MayShowCache(PropertyInfo property) =>
-            property is { GetMethod: { IsPublic: true, IsAbstract: false } getter, PropertyType: { IsByRefLike: false, IsByRef: false } }
+            property is { GetMethod: { IsAbstract: false } getter, PropertyType: { IsByRefLike: false, IsByRef: false } }
+            && IsCallable(getter) && !getter.IsDefined(typeof(CompilerGeneratedAttribute))
             && !IsLeftOut(property) && !Array.Exists(_fields, field => Shows(property, field))
             && (Array.Exists(Caches, cache => MethodCode.Loads(getter, cache))
                 || !Array.Exists(leftOut, field => MethodCode.Loads(getter, field)));
@@ -70,6 +71,11 @@ internal sealed class ClassLayout
 
     /// <summary>The computed properties that may show a cache.</summary>
     public PropertyInfo[] Getters { get; }
+
+    /// <summary>The unstored fields that a getter reads and does not fill. An earlier getter may have returned them as they are.</summary>
+    public IEnumerable<string> FindUnstoredBehind(string name) => Getters.Where(getter => Slot.Resemble(getter.Name, name))
+        .SelectMany(getter => Caches.Where(cache => MethodCode.Loads(getter.GetMethod, cache) && !MethodCode.Sets(getter.GetMethod, cache)))
+        .Select(NameOf);
 
     public static bool IsTuple(Type type) =>
         FormCatalog.IsPlatform(type) && (type.IsAssignableTo(typeof(ITuple)) || TypeText.KindOf(type) == typeof(KeyValuePair<,>));
@@ -91,6 +97,9 @@ internal sealed class ClassLayout
     private static bool Shows(PropertyInfo property, FieldInfo field) => MethodCode.OnlyReturns(property, field)
         || (property.GetMethod?.IsDefined(typeof(CompilerGeneratedAttribute)) == true && MethodCode.Loads(property.GetMethod, field));
 
+    /// <summary>The explicit implementation of an interface is private and virtual.</summary>
+    private static bool IsCallable(MethodInfo method) => !method.IsPrivate || method.IsVirtual;
+
     private static Type TypeOf(MemberInfo member) => (member as FieldInfo)?.FieldType ?? ((PropertyInfo)member).PropertyType;
 
     private static string NameOf(MemberInfo member) => member is FieldInfo field ? TypeText.Of(field) : member.Name;
@@ -98,10 +107,10 @@ internal sealed class ClassLayout
     /// <summary>A base class and a derived one may each have a member of one name.</summary>
     private static Slot[] WithOwnNames(IEnumerable<Slot> slots)
     {
-        HashSet<string> names = new(StringComparer.Ordinal);
-        return [.. slots.Select(slot => names.Add(slot.Name) ? slot : Renamed(slot, $"{slot.Field?.DeclaringType!.Name}.{slot.Name}"))];
-
-        static Slot Renamed(Slot slot, string name) => new(name, name, slot.Place) { Field = slot.Field, Get = slot.Get, Set = slot.Set };
+        Slot[] all = [.. slots];
+        return Array.ConvertAll(all, slot => all.Count(other => other.Name == slot.Name) > 1 && slot.Field?.DeclaringType is { } owner
+            ? slot with { Name = $"{owner.Name}.{slot.Name}", Member = $"{owner.Name}.{slot.Member}" }
+            : slot);
     }
 
     /// <summary>
@@ -174,7 +183,9 @@ internal sealed class ClassLayout
     private bool IsVisible(FieldInfo field, Type[] levels)
     {
         MethodInfo[] methods = [.. levels.SelectMany(static level => level.GetMethods(Own))];
-        return !field.IsPrivate || GettersOf(field).Any(static property => !property.GetMethod!.IsPrivate)
+        bool isTool = field is { IsPublic: false, IsInitOnly: true, FieldType.IsClass: true } && FormCatalog.IsPlatform(field.FieldType)
+            && field.FieldType != typeof(object) && !field.FieldType.IsAssignableTo(typeof(IEnumerable));
+        return !(field.IsPrivate || isTool) || GettersOf(field).Any(static property => IsCallable(property.GetMethod!))
             || (Array.Exists(methods, method => AnswersFrom(method, field)) && MayChange());
 
         bool MayChange() => !field.FieldType.IsValueType
@@ -185,12 +196,14 @@ internal sealed class ClassLayout
     private bool AnswersFrom(MethodInfo method, FieldInfo field)
     {
         Type type = Nullable.GetUnderlyingType(field.FieldType) ?? field.FieldType;
-        bool isQuery = !method.IsPrivate && method.ReturnType != typeof(void) && (!method.IsSpecialName || method.GetParameters().Length > 0)
+        bool isQuery = IsCallable(method) && method.ReturnType != typeof(void) && (!method.IsSpecialName || method.GetParameters().Length > 0)
             && method.GetBaseDefinition().DeclaringType != typeof(object);
         bool isData = type.IsValueType || type.IsAssignableTo(typeof(IEnumerable)) || method.ReturnType.IsAssignableFrom(type);
         return isQuery && isData && MethodCode.Loads(method, field) && !MethodCode.Sets(method, field) && !MethodCode.Refers(method, field)
-            && !Array.Exists(_fields, other => other != field && MethodCode.Loads(method, other))
+            && !Array.Exists(_fields, other => other != field && !IsLock(other) && MethodCode.Loads(method, other))
             && !MethodCode.Calls(method).Any(static called => called.Name is "set_Item" or "GetOrAdd" or "TryAdd" or "Add");
+
+        static bool IsLock(FieldInfo one) => one.IsInitOnly && (one.FieldType == typeof(object) || one.FieldType == typeof(Lock));
     }
 
     /// <returns>Null for a member that only shows what others store.</returns>
@@ -204,6 +217,8 @@ internal sealed class ClassLayout
         string name = member is null ? json!.PropertyName! : NameOf(member);
         Slot slot = new(json?.PropertyName ?? name, name, place)
         {
+            Populated = (json?.DefaultValueHandling ?? _catalog.Settings.DefaultValueHandling).HasFlag(DefaultValueHandling.Populate)
+                && declared.IsInstanceOfType(json?.DefaultValue) ? json!.DefaultValue : null,
             IsWritten = json is null or { ShouldSerialize: null, GetIsSpecified: null }
                 ? null
                 : owner => json.ShouldSerialize?.Invoke(owner) != false && json.GetIsSpecified?.Invoke(owner) != false,
@@ -211,7 +226,8 @@ internal sealed class ClassLayout
         if (field is not null)
         {
             bool hasLogic = property?.SetMethod?.IsDefined(typeof(CompilerGeneratedAttribute)) == false && json?.Writable == true;
-            return slot with { Field = field, Get = field.GetValue, Set = hasLogic && !IsAllStored ? code.SetValue : null };
+            string[] names = [NameOf(field), .. GettersOf(field).Select(static getter => getter.Name)];
+            return slot with { Field = field, Get = field.GetValue, Set = hasLogic ? code.SetValue : null, OtherNames = names };
         }
 
         bool canGet = json?.Readable ?? property?.CanRead ?? false;

@@ -29,6 +29,8 @@ internal sealed class CollectionForm : Form
     {
         (_catalog, Code) = (catalog, code);
         Key = arguments is [var key, _] ? new Place(catalog, key) : null;
+        bool isScalar = Key is not null && (Key.Declared.IsEnum || ScalarForm.Types.Contains(Key.Declared));
+        Names = isScalar && new ScalarForm(Key!.Declared) is { IsName: true } names ? names : null;
         Item = new Place(catalog, arguments[^1], contract.ItemConverter);
         IsWrapper = Wrappers.Contains(TypeText.KindOf(Type));
         _wrapped = IsWrapper ? Type.GetProperty("Dictionary", Any) ?? Type.GetProperty("Set", Any) : null;
@@ -41,6 +43,9 @@ internal sealed class CollectionForm : Form
     /// <summary>Null unless it is a dictionary.</summary>
     public Place? Key { get; }
 
+    /// <summary>Null unless the keys can be the names in a JSON object. No converter applies to those.</summary>
+    public ScalarForm? Names { get; }
+
     public Place Item { get; }
 
     /// <summary>Whether it shows another collection, which may change.</summary>
@@ -49,13 +54,13 @@ internal sealed class CollectionForm : Form
     public bool HasOrder => !Unordered.Contains(TypeText.KindOf(Type));
 
     /// <summary>
-    /// A key that is an object may depend on what is not stored. An observable collection runs code while it is filled, and a wrapper needs
-    /// the constructor of its owner.
+    /// A key that is an object may depend on what is not stored. An observable collection runs code while it is filled, and a wrapper may
+    /// show a field that is not stored.
     /// </summary>
     public override bool IsSure => _isSure ??= Type.IsArray
         || (Type.Namespace?.StartsWith("System.Collections.", StringComparison.Ordinal) == true && !IsWrapper
             && TypeText.KindOf(Type) != typeof(ObservableCollection<>) && (Code.Build is not null || Type.GetConstructor([]) is not null)
-            && (_comparer is null || (Key ?? Item).Form is ScalarForm));
+            && (_comparer is null || Names is not null || (Key ?? Item).Form is ScalarForm));
 
     private bool IsSorted => _comparer is not null && TypeText.KindOf(_comparer.PropertyType) == typeof(IComparer<>);
 
@@ -72,7 +77,7 @@ internal sealed class CollectionForm : Form
             JsonArrayContract { CollectionItemType: { } item } => ([item], item),
             _ => ([], null),
         };
-        bool isHidden = !type.IsVisible && (FormCatalog.IsPlatform(type) || type.Name.StartsWith('<'));
+        bool isHidden = !type.IsVisible && FormCatalog.IsHidden(type);
         if (parts.Entry is null || type.IsAbstract || (isHidden && !IsPublicKind(type))
             || !type.IsAssignableTo(typeof(IEnumerable<>).MakeGenericType(parts.Entry)))
         {
@@ -90,7 +95,7 @@ internal sealed class CollectionForm : Form
     /// <returns>Null for the default comparer, and <see cref="Comparers.Initial"/> for one that only the owner's code can make.</returns>
     public string? NameComparer(object collection)
     {
-        if (_wrapped?.GetValue(collection) is { } inner)
+        if (collection.GetType() == Type && _wrapped?.GetValue(collection) is { } inner)
         {
             return (_catalog.Of(inner.GetType()) as CollectionForm)?.NameComparer(inner);
         }
@@ -110,7 +115,9 @@ internal sealed class CollectionForm : Form
             || (first.GetType() == second!.GetType() && Comparers.DelegateOf(first)?.Method == Comparers.DelegateOf(second)?.Method));
     }
 
-    public object? ComparerOf(object collection) => _comparer?.GetValue(collection);
+    /// <param name="collection">One of this type, or one that is stored as this type, such as a frozen set.</param>
+    public object? ComparerOf(object collection) =>
+        (_comparer is null || collection.GetType() == Type ? _comparer : collection.GetType().GetProperty(_comparer.Name))?.GetValue(collection);
 
     /// <summary>Whether a read can fill this collection.</summary>
     public bool Fits(object collection, string? comparer) => comparer == Comparers.Initial || NameComparer(collection) == comparer;

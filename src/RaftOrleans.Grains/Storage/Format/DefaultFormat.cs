@@ -51,8 +51,8 @@ internal sealed class DefaultFormat(IOptions<OrleansJsonSerializerOptions> json)
         if (!new StateComparison(Catalog, trail).AreEqual(state, copy))
         {
             throw new InvalidOperationException(
-                "it would come back changed; mark the field that holds the value with [Id],"
-                + " or the member with [JsonIgnore] if it need not be stored");
+                "it would come back changed; give [Id] to the field that holds the value, keep it in a plain class or collection,"
+                + " create a comparer of your own in the initializer, or give the member [JsonIgnore] if it need not be stored");
         }
     }
 
@@ -68,15 +68,23 @@ internal sealed class DefaultFormat(IOptions<OrleansJsonSerializerOptions> json)
     {
         using JsonDocument stored = JsonDocument.Parse(earlier, Parsing);
         StateReader reader = new(Catalog, new StateTrail(), stored.RootElement, needsParts: true);
-        StoredPart? root = reader.Read(Catalog.RootOf(typeof(T))).Part;
-        KeptMembers? kept = reader.IsPartial ? new KeptMembers(Catalog, reader) : null;
-        if (kept is not null && ActivationFence.IsTransactional<T>() && root?.Form is ClassForm record)
+        Found found = reader.Read(Catalog.RootOf(typeof(T)));
+        if (!reader.IsPartial)
         {
-            return Write(output, state, kept, new TransactionParts(Catalog, reader, record, root).ArrangeFor(state!), trail);
+            return Write(output, state, kept: null, stored: null, trail);
         }
 
-        bool isSure = Write(output, state, kept, root, trail);
-        kept?.RequireAllPlaced(root);
+        Contents contents = new(Catalog);
+        _ = (contents.Of(found.Value), contents.Of(state));
+        KeptMembers kept = new(Catalog, reader, contents);
+        if (ActivationFence.IsTransactional<T>() && found.Part is { Form: ClassForm record })
+        {
+            StoredPart arranged = new TransactionParts(Catalog, reader, contents, record, found.Part).ArrangeFor(state!);
+            return Write(output, state, kept, arranged, trail);
+        }
+
+        bool isSure = Write(output, state, kept, found.Part, trail);
+        kept.RequireAllPlaced(found.Part);
         return isSure;
     }
 }

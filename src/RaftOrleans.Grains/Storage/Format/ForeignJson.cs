@@ -28,7 +28,8 @@ internal static class ForeignJson
         return text.ToString();
     }
 
-    public static object? Read(JsonSerializer serializer, JsonElement stored, Type declared, JsonConverter? converter)
+    public static object? Read(
+        JsonSerializer serializer, JsonElement stored, Type declared, JsonConverter? converter = null, object? initial = null)
     {
         using JsonTextReader reader = new(new StringReader(stored.GetRawText()));
         if (converter is not { CanRead: true })
@@ -39,6 +40,6 @@ internal static class ForeignJson
         (reader.Culture, reader.DateTimeZoneHandling) = (serializer.Culture, serializer.DateTimeZoneHandling);
         (reader.DateParseHandling, reader.FloatParseHandling) = (serializer.DateParseHandling, serializer.FloatParseHandling);
         reader.Read();
-        return converter.ReadJson(reader, declared, existingValue: null, serializer);
+        return converter.ReadJson(reader, declared, initial, serializer);
     }
 }

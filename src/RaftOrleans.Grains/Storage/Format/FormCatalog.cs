@@ -39,6 +39,9 @@ internal sealed partial class FormCatalog
     /// <summary>Whether a type belongs to .NET, whose private fields are not ours to touch.</summary>
     public static bool IsPlatform(Type type) => type.Namespace?.Split('.')[0] is nameof(System) or nameof(Microsoft) or nameof(Newtonsoft);
 
+    /// <summary>Whether .NET or the compiler has made the type.</summary>
+    public static bool IsHidden(Type type) => IsPlatform(type) || type.Name.StartsWith('<');
+
     /// <summary>The name by which any build finds a type.</summary>
     public static string NameOf(Type type) => AssemblyDetails().Replace(type.AssemblyQualifiedName!, "");
 

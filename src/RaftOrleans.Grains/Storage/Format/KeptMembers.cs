@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text;
 using System.Text.Json;
 
 namespace RaftOrleans.Grains;
@@ -9,25 +7,22 @@ namespace RaftOrleans.Grains;
 /// Such a member belongs to an object. Names and keys give the place of that object, and an item of a list is known by its unchanged
 /// content. An object without a place counts as removed only if the state has no new object of its class, which it might have become.
 /// </remarks>
-internal sealed class KeptMembers(FormCatalog catalog, StateReader reader)
+internal sealed class KeptMembers(FormCatalog catalog, StateReader reader, Contents contents)
 {
-    private readonly HashSet<StoredPart> _placed = [];
-    private readonly HashSet<Type> _newClasses = [];
+    private readonly List<(object Value, ClassForm Form, StoredPart? Part)> _written = [];
     private readonly HashSet<string> _copiedIds = new(StringComparer.Ordinal);
 
     /// <summary>The kept values keep their ids, so the write must choose others.</summary>
     public bool UsesId(string id) => reader.Index.ContainsKey(id);
 
     /// <returns>Null for an object that is new at its place.</returns>
-    public StoredPart? Match(StoredPart? stored, ClassForm form)
+    public StoredPart? Match(object value, ClassForm form, StoredPart? stored)
     {
-        _ = stored?.Form == form ? _placed.Add(stored) : _newClasses.Add(form.Type);
-        return stored?.Form == form ? stored : null;
+        _written.Add((value, form, stored?.Form == form ? stored : null));
+        return _written[^1].Part;
     }
 
-    /// <param name="place">That of the keys, or of the items where there are none.</param>
-    public Entries? EntriesOf(StoredPart? stored, Place place, bool isKeyed) =>
-        stored is null ? null : new Entries(this, stored, place, isKeyed);
+    public Entries? EntriesOf(StoredPart? stored, bool isKeyed) => stored is null ? null : new Entries(contents, stored, isKeyed);
 
     public void WriteMembers(Utf8JsonWriter json, StoredPart? stored)
     {
@@ -38,23 +33,25 @@ internal sealed class KeptMembers(FormCatalog catalog, StateReader reader)
         }
     }
 
-    /// <exception cref="InvalidOperationException">The write may have dropped a value of an object that still exists.</exception>
+    /// <exception cref="InvalidOperationException">The write may have dropped a value, or given it to another object.</exception>
     public void RequireAllPlaced(StoredPart? root)
     {
-        StoredPart? lost = PartsOf(root).FirstOrDefault(part => part.Lacked.Count > 0 && !_placed.Contains(part)
-            && _newClasses.Any(type => type.IsAssignableTo(part.Form.Type) || part.Form.Type.IsAssignableTo(type)));
-        if (lost is not null)
+        ILookup<bool, (object Value, ClassForm Form, StoredPart? Part)> byChange =
+            _written.ToLookup(one => one.Part is null || contents.Of(one.Value) != contents.Of(one.Part.Value));
+        HashSet<StoredPart?> unchanged = [.. byChange[false].Select(static one => one.Part)];
+        HashSet<int> changed = [.. byChange[true].Select(one => contents.Of(one.Value))];
+        ILookup<StoredPart?, Type> placed = _written.ToLookup(static one => one.Part, static one => one.Form.Type);
+        Type[] added = [.. placed[null].Distinct()];
+        foreach (StoredPart part in PartsOf(root).Where(static part => part.Lacked.Count > 0))
         {
-            throw Loses(lost.Lacked[0].Name, $"a {lost.Form.Type} that has it was moved, or changed within a list");
+            bool mayHaveChanged = !placed.Contains(part)
+                && Array.Exists(added, type => type.IsAssignableTo(part.Form.Type) || part.Form.Type.IsAssignableTo(type));
+            bool hasMoved = !unchanged.Contains(part) && changed.Contains(contents.Of(part.Value));
+            if (mayHaveChanged || hasMoved || placed[part].Count() > 1)
+            {
+                throw Loses(part.Lacked[0].Name, $"a {part.Form.Type} that has it was moved, or changed or replaced within a list");
+            }
         }
-    }
-
-    /// <summary>What this build stores for a value.</summary>
-    public string ContentOf(object? value, Place place)
-    {
-        ArrayBufferWriter<byte> output = new();
-        new StateWriter(catalog, new StateTrail(), kept: null).Write(output, value, place, stored: null);
-        return Encoding.UTF8.GetString(output.WrittenSpan);
     }
 
     private static InvalidOperationException Loses(string member, string cause) => new(
@@ -119,31 +116,27 @@ internal sealed class KeptMembers(FormCatalog catalog, StateReader reader)
     }
 
     /// <summary>The stored entries of one collection, by the content of their keys or items. Equal ones come in their order.</summary>
-    internal sealed class Entries(KeptMembers owner, StoredPart stored, Place place, bool isKeyed)
+    internal sealed class Entries(Contents contents, StoredPart stored, bool isKeyed)
     {
-        private readonly Dictionary<string, Queue<(Found Key, Found Item)>> _open = stored.Entries
-            .GroupBy(entry => owner.ContentOf((isKeyed ? entry.Key : entry.Item).Value, place), StringComparer.Ordinal)
-            .ToDictionary(static equal => equal.Key, static equal => new Queue<(Found, Found)>(equal), StringComparer.Ordinal);
+        private readonly Dictionary<int, (Found Key, Found Item)[]> _equal = stored.Entries
+            .GroupBy(entry => contents.Of((isKeyed ? entry.Key : entry.Item).Value))
+            .ToDictionary(static equal => equal.Key, static equal => equal.ToArray());
 
-        private readonly List<(Queue<(Found Key, Found Item)> Others, Found Item)> _taken = [];
+        private readonly Dictionary<int, int> _taken = [];
 
         public (Found Key, Found Item) Take(object? keyOrItem)
         {
-            if (_open.GetValueOrDefault(owner.ContentOf(keyOrItem, place)) is not { Count: > 0 } equal)
-            {
-                return default;
-            }
-
-            _taken.Add((equal, equal.Peek().Item));
-            return equal.Dequeue();
+            int content = contents.Of(keyOrItem);
+            _taken[content] = _taken.GetValueOrDefault(content) + 1;
+            return _equal.GetValueOrDefault(content)?.ElementAtOrDefault(_taken[content] - 1) ?? default;
         }
 
         /// <exception cref="InvalidOperationException">Some of several equal items are gone, and nothing tells which.</exception>
         public void Close()
         {
-            StoredPart? unsure = _taken.Where(static one => one.Others.Count > 0)
-                .SelectMany(static one => one.Others.Select(static entry => entry.Item).Append(one.Item))
-                .SelectMany(static item => PartsOf(item.Part)).FirstOrDefault(static part => part.Lacked.Count > 0);
+            StoredPart? unsure = _equal.Where(equal => _taken.GetValueOrDefault(equal.Key, int.MaxValue) < equal.Value.Length)
+                .SelectMany(static equal => equal.Value).SelectMany(static entry => PartsOf(entry.Item.Part))
+                .FirstOrDefault(static part => part.Lacked.Count > 0);
             if (unsure is not null)
             {
                 throw Loses(unsure.Lacked[0].Name, "one of several items that look equal to this build was removed");

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Text.Json;
 
 namespace RaftOrleans.Grains;
 
@@ -8,8 +7,6 @@ namespace RaftOrleans.Grains;
 /// <param name="Member">Its name in C#.</param>
 internal sealed record Slot(string Name, string Member, Place Place)
 {
-    public JsonEncodedText EncodedName { get; } = JsonEncodedText.Encode(Name, StateWriter.Encoder);
-
     /// <summary>The field that holds the value, which no code of the class has to set. Null if only that code knows it.</summary>
     public FieldInfo? Field { get; init; }
 
@@ -22,13 +19,19 @@ internal sealed record Slot(string Name, string Member, Place Place)
     /// <summary>Tells whether an instance stores the member; null if each does.</summary>
     public Predicate<object>? IsWritten { get; init; }
 
-    /// <summary>Whether a read only sets its field, and cannot take its name for metadata.</summary>
-    public bool IsPlain => Field is not null && Set is null && IsWritten is null && !Name.StartsWith('$');
+    /// <summary>The names of its field and of the getters that show it. Another build may have stored it under one of them.</summary>
+    public string[] OtherNames { get; init; } = [];
+
+    /// <summary>The <c>[DefaultValue]</c> for a state that lacks the member, if the application asks for that.</summary>
+    public object? Populated { get; init; }
+
+    public bool IsSimple => Field is not null && Place.Form is ScalarForm;
 
     public bool IsAlwaysWritten => Get is not null && IsWritten is null;
 
     /// <summary>Whether a name means this member, with the case and the underscores that fields and parameters have.</summary>
-    public bool Resembles(string name) => Resemble(name, Name) || Resemble(name, Member);
+    public bool Resembles(string name) =>
+        Resemble(name, Name) || Resemble(name, Member) || Array.Exists(OtherNames, other => Resemble(name, other));
 
     public static bool Resemble(string one, string other) =>
         one.TrimStart('_').Equals(other.TrimStart('_'), StringComparison.OrdinalIgnoreCase);

@@ -24,7 +24,7 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
         RuntimeHelpers.EnsureSufficientExecutionStack();
         if (written is null || read is null || ReferenceEquals(written, read))
         {
-            return ReferenceEquals(written, read);
+            return ReferenceEquals(written, read) || (written is JValue { Type: JTokenType.Null } && read is null);
         }
 
         Form form = catalog.Of(read.GetType());
@@ -85,7 +85,7 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
 
     private bool HaveEqualEntries(object written, object read, CollectionForm form)
     {
-        return (IsDuringRead || written.GetType() != form.Type || form.HaveOneComparer(written, read))
+        return (IsDuringRead || form.HaveOneComparer(written, read))
             && AreEqual([.. form.Code.EntriesOf(written)], [.. form.Code.EntriesOf(read)], form.HasOrder);
     }
 
@@ -102,16 +102,34 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
                 .All(pair => AreEqual(pair.First.Key, pair.Second.Key) && AreEqual(pair.First.Value, pair.Second.Value));
         }
 
-        // Equal keys mostly have equal hash codes. Those that compare by reference need a search.
-        ILookup<object?, int> byKey = Enumerable.Range(0, read.Count).ToLookup(at => read[at].Key ?? read[at].Value);
+        // The entry with the same stored content comes first. In a cycle, the content depends on the way there, so a search follows.
+        Contents contents = new(catalog);
+        Dictionary<object, SortedSet<int>> alike = Enumerable.Range(0, read.Count).GroupBy(at => KindOf(read[at]))
+            .ToDictionary(static group => group.Key, static group => new SortedSet<int>(group));
         SortedSet<int> open = [.. Enumerable.Range(0, read.Count)];
-        return written.TrueForAll(entry => open.Remove(byKey[entry.Key ?? entry.Value].Where(open.Contains).Concat(open)
-            .FirstOrDefault(at => Try(entry.Key, read[at].Key) && Try(entry.Value, read[at].Value), -1)));
+        return written.TrueForAll(entry =>
+        {
+            int found = (alike.GetValueOrDefault(KindOf(entry)) ?? []).Where(open.Contains).Concat(open)
+                .FirstOrDefault(at => Try(entry.Key, read[at].Key) && Try(entry.Value, read[at].Value), -1);
+            alike.GetValueOrDefault(KindOf(entry))?.Remove(found);
+            return open.Remove(found);
+        });
+
+        object KindOf(Entry entry) => IsDuringRead ? entry.Key ?? entry.Value ?? "" : contents.Of(entry.Key ?? entry.Value);
     }
 
     /// <summary>Leaves no trace if the values differ.</summary>
-    private bool Try(object? written, object? read) =>
-        new StateComparison(catalog, new StateTrail()) { IsDuringRead = IsDuringRead, Outer = this }.AreEqual(written, read);
+    private bool Try(object? written, object? read)
+    {
+        StateComparison trial = new(catalog, new StateTrail()) { IsDuringRead = IsDuringRead, Outer = this };
+        bool areEqual = trial.AreEqual(written, read);
+        if (areEqual && trial._begun is { } equal)
+        {
+            _begun?.UnionWith(equal);
+        }
+
+        return areEqual;
+    }
 
     /// <summary>Such a pair counts as equal, because its own comparison finds any difference.</summary>
     private bool HasBegun((object, object) pair) => _begun?.Contains(pair) == true || Outer?.HasBegun(pair) == true;
@@ -124,11 +142,20 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
             return true;
         }
 
-        return Array.TrueForAll(layout.Slots, slot => slot.Get is null || (IsDuringRead && slot.Field is null)
-            || AreEqual(slot.Member, slot.Get(written), slot.Get(read)))
+        // A callback after the read may fill an empty member, or empty one that a callback before the write has packed.
+        ClassForm? form = catalog.Of(read.GetType()) as ClassForm;
+        bool mayFill = form?.Contract.OnDeserializedCallbacks.Count > 0;
+        bool mayEmpty = mayFill && form!.Contract.OnSerializingCallbacks.Count > 0;
+        return Array.TrueForAll(layout.Slots, slot => slot.Get is null || (IsDuringRead && slot.Field is null) || HaveEqual(slot))
             && Array.TrueForAll(layout.Compared, field => AreEqual(TypeText.Of(field), field.GetValue(written), field.GetValue(read)))
             && (IsDuringRead || Array.TrueForAll(layout.Caches, field => Equals(field.GetValue(written), field.GetValue(read)))
                 || Array.TrueForAll(layout.Getters, getter => ShowTheSame(getter, written, read)));
+
+        bool HaveEqual(Slot slot)
+        {
+            (object? value, object? copy) = (slot.Get!(written), slot.Get(read));
+            return (slot.Field is not null && (value is null ? mayFill : copy is null && mayEmpty)) || AreEqual(slot.Member, value, copy);
+        }
     }
 
     /// <summary>For a class whose fields belong to .NET. One without any property could hide anything.</summary>

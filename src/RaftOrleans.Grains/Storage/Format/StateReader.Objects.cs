@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Text.Json;
 using Newtonsoft.Json.Serialization;
 using RaftOrleans.Values;
@@ -8,8 +9,11 @@ namespace RaftOrleans.Grains;
 /// <content>Brings an instance of a class back: its constructor, its fields, and then the setters that it has written itself.</content>
 internal sealed partial class StateReader
 {
-    /// <summary>A second instance of each class, as its constructor leaves it. Null in the reader that makes such an instance.</summary>
-    private Dictionary<ClassForm, object>? Twins { get; init; } = [];
+    /// <summary>A second instance of each class, as its constructor without parameters leaves it.</summary>
+    private readonly Dictionary<ClassForm, object> _twins = [];
+
+    /// <summary>The reader for whose twin this one reads the arguments. Such a reader makes no twins itself.</summary>
+    private StateReader? Parent { get; init; }
 
     private static void Notify(IList<SerializationCallback> callbacks, object instance)
     {
@@ -33,11 +37,14 @@ internal sealed partial class StateReader
         }
 
         Notify(form.Contract.OnDeserializingCallbacks, instance);
-        Func<object?> findTwin = isReused ? initial.FindTwin! : () => FindTwin(members);
+        object? twin = null;
+        Func<object?> findTwin = isReused ? initial.FindTwin! : () => twin ??= FindTwin(members);
 
         // An object in a cycle may become the key of a set before it is complete, so the simple values come first.
-        Set(static slot => slot is { Field: not null, Place.Form: ScalarForm });
-        Set(static slot => slot is { Field: not null, Place.Form: not ScalarForm });
+        // But a setter may rely on the order of the members.
+        bool keepsOrder = Array.Exists(form.Slots, members.Runs);
+        Set(slot => slot.IsSimple && !keepsOrder);
+        Set(slot => slot.Field is not null && (!slot.IsSimple || keepsOrder));
         RestoreFields(instance, members);
         Set(static slot => slot.Field is null);
         if (!form.Layout.IsAllStored)
@@ -57,7 +64,7 @@ internal sealed partial class StateReader
         {
             for (int number = 0; number < form.Slots.Length; number++)
             {
-                if (members.Stored[number] is not null && isDue(form.Slots[number]))
+                if ((members.Stored[number] is not null || form.Slots[number].Populated is not null) && isDue(form.Slots[number]))
                 {
                     SetMember(instance, members, number, findTwin);
                 }
@@ -69,13 +76,9 @@ internal sealed partial class StateReader
         ? form.Create([])
         : throw new InvalidOperationException($"{form.Type} has no constructor that a read can call; mark one with [JsonConstructor]");
 
-    /// <summary>A constructor may change or reject its arguments, so it runs only where the stored fields are not all.</summary>
-    private bool NeedsConstructor(Members members) => !members.Form.Layout.IsAllStored || members.Form.Slots.Zip(members.Stored)
-        .Any(one => one.Second is { } value ? MayBeWired(value, one.First.Place) : one.First.Field is not null);
-
-    /// <summary>Whether the constructor may give a collection its comparer or its handlers, or make it a view of another.</summary>
-    private bool MayBeWired(JsonElement stored, Place place) => !place.IsConverted && Header.Of(stored) is var header
-        && (header.Comparer == Comparers.Initial || FormOf(stored, header, place) is CollectionForm { IsSure: false });
+    /// <summary>A constructor may reject the values of a later time, so it runs only where it can add something to the stored fields.</summary>
+    private static bool NeedsConstructor(Members members) => !members.Form.Layout.IsAllStored || members.Form.MayWire || !members.IsComplete
+        || Array.Exists(members.Stored, static value => value is not null && Header.Of(value.Value).Comparer == Comparers.Initial);
 
     /// <returns>The stored value of each slot.</returns>
     private JsonElement?[] Match(JsonElement stored, Header header, ClassForm form, StoredPart? part)
@@ -86,7 +89,10 @@ internal sealed partial class StateReader
         {
             if (form.NumberOf(member.Name) is >= 0 and int number)
             {
-                values[number] = member.Value;
+                // A member that can no longer be null gets its initializer.
+                bool isUnset = member.Value.ValueKind == JsonValueKind.Null
+                    && form.Slots[number].Place is { Form: ScalarForm, Default: not null, IsConverted: false };
+                values[number] = isUnset ? null : member.Value;
             }
             else if (!form.HasRemoved(member.Name))
             {
@@ -94,21 +100,25 @@ internal sealed partial class StateReader
             }
         }
 
-        for (int number = 0; lacked.Count > 0 && number < values.Length; number++)
+        foreach (JsonProperty member in lacked.ToArray())
         {
-            string name = form.Slots[number].Name;
-            if (values[number] is null && lacked.FindIndex(member => Slot.Resemble(member.Name, name)) is >= 0 and int similar)
+            int[] open = [.. Enumerable.Range(0, values.Length).Where(at => values[at] is null && form.Slots[at].Resembles(member.Name))];
+            if (open is [int only])
             {
-                values[number] = lacked[similar].Value;
-                lacked.RemoveAt(similar);
+                values[only] = member.Value;
+                lacked.Remove(member);
             }
         }
 
         IsPartial |= lacked.Count > 0;
-        Slot[] missing = lacked.Count == 0 ? [] : [.. form.Slots.Where((slot, number) => slot.IsAlwaysWritten && values[number] is null)];
+        string[] missing = lacked.Count == 0 ? [] :
+        [
+            .. form.Slots.Where((slot, number) => slot.IsAlwaysWritten && values[number] is null).Select(static slot => slot.Member),
+            .. lacked.SelectMany(member => form.Layout.FindUnstoredBehind(member.Name)),
+        ];
         return missing.Length == 0 ? values : throw new InvalidOperationException(
             $"the stored {form.Type} has {Quote(lacked.Select(static member => member.Name))} and lacks"
-            + $" {Quote(missing.Select(static slot => slot.Member))}; if a member was renamed, give it [JsonProperty(\"{lacked[0].Name}\")]"
+            + $" {Quote(missing)}; if a member was renamed, give it [JsonProperty(\"{lacked[0].Name}\")]"
             + $" of Newtonsoft.Json, and if the stored value may go, give the class [RemovedProperties(\"{lacked[0].Name}\")]");
 
         static string Quote(IEnumerable<string> names) => string.Join(", ", names.Select(static name => $"'{name}'"));
@@ -135,14 +145,19 @@ internal sealed partial class StateReader
 
     private object? FindTwin(Members members)
     {
-        if (Twins is not null && !Twins.ContainsKey(members.Form))
+        if (Parent is not null)
         {
-            // The constructor may keep or change its arguments, so the twin gets its own.
-            StateReader other = new(catalog, new StateTrail(), root, needsParts: false) { Twins = null };
-            Twins[members.Form] = members.Form.Create(other.ReadArguments(members with { Values = new Found?[members.Values.Length] }));
+            return null;
         }
 
-        return Twins?[members.Form];
+        if (members.Form.Parameters.Length == 0)
+        {
+            return _twins.GetValueOrDefault(members.Form) ?? (_twins[members.Form] = members.Form.Create([]));
+        }
+
+        // The constructor may keep or change its arguments, so the twin gets its own.
+        StateReader other = new(catalog, new StateTrail(), root, needsParts: false) { Parent = this };
+        return members.Form.Create(other.ReadArguments(members with { Values = new Found?[members.Values.Length] }));
     }
 
     private void SetMember(object instance, Members members, int number, Func<object?> findTwin)
@@ -150,23 +165,37 @@ internal sealed partial class StateReader
         Slot slot = members.Form.Slots[number];
         trail.Enter(slot.Member);
         bool isArgument = members.Values[number] is not null;
-        object? initial = slot.Place.Form is ScalarForm || (slot.Field is null && slot.Set is not null) ? null : slot.Get?.Invoke(instance);
+        object? initial = slot.Place.Form is ScalarForm || slot is { Field: null, Set: not null } ? null : slot.Get?.Invoke(instance);
         Func<object?>? twin = initial is null ? null : () => findTwin() is { } owner ? slot.Get!(owner) : null;
-        object? value = (members.Values[number] ??= Read(members.Stored[number]!.Value, slot.Place, new Initial(initial, twin))).Value;
-        bool mayBeView = initial is not null && catalog.Of(initial.GetType()) is CollectionForm { IsWrapper: true };
-
-        // A setter may reject the value with which its class starts.
-        if (slot.Set is not null && (slot.Get is null || !IsSame(slot.Get(instance), value)))
+        members.Values[number] ??= members.Stored[number] is { } stored
+            ? Read(stored, slot.Place, new Initial(initial, twin))
+            : new Found(slot.Populated);
+        object? value = members.Values[number]!.Value.Value;
+        if (!members.Runs(slot))
         {
-            slot.Set(instance, value);
+            if ((!isArgument || value is ValueType) && !MayStay(initial))
+            {
+                slot.Field?.SetValue(instance, value);
+            }
         }
-        else if (slot.Set is null && (!isArgument || value is ValueType) && !mayBeView)
+        else if (slot.Get is null || !IsSame(slot.Get(instance), value))
         {
-            slot.Field?.SetValue(instance, value);
+            // A setter may reject the value with which its class starts.
+            slot.Set!(instance, value);
         }
 
         trail.Leave();
     }
+
+    /// <summary>A view must follow its collection, and a constant must be the static instance. Both stay if they are equal.</summary>
+    private bool MayStay(object? initial) => initial is not null && catalog.Of(initial.GetType()) switch
+    {
+        CollectionForm collection => collection.IsWrapper,
+        ScalarForm or ForeignForm { HasConverter: true } => false,
+        Form form when initial is IEnumerable => FormCatalog.IsHidden(form.Type),
+        ClassForm { IsImmutable: true, Type.IsClass: true } form => Array.TrueForAll(form.Slots, static slot => slot.IsSimple),
+        _ => false,
+    };
 
     /// <summary>
     /// Code of the class may have changed a field. An equal copy or view that it has made stays, because other fields may share it.
@@ -175,8 +204,16 @@ internal sealed partial class StateReader
     {
         for (int number = 0; number < members.Values.Length; number++)
         {
-            if (members.Form.Slots[number].Field is { } field && members.Values[number] is { } found
-                && !IsLike(field.GetValue(instance), found.Value))
+            if (members.Form.Slots[number].Field is not { } field || members.Values[number] is not { } found)
+            {
+                continue;
+            }
+
+            // A copy in place of the view of an unstored field would never change again. The comparison refuses such a state.
+            object? held = field.GetValue(instance);
+            bool mayShowCache = field.IsInitOnly && members.Form is { Layout.Caches.Length: > 0, Parameters: [] } && held is not null
+                && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
+            if (!mayShowCache && !IsLike(held, found.Value))
             {
                 field.SetValue(instance, found.Value);
             }
@@ -188,9 +225,15 @@ internal sealed partial class StateReader
     private bool IsLike(object? held, object? stored) => held == stored
         || (stored is ValueType or string && catalog.Of(stored.GetType()) is ScalarForm
             ? held is not null && ScalarForm.AreEqual(stored, held)
-            : new StateComparison(catalog, new StateTrail()) { IsDuringRead = true }.AreEqual(stored, held));
+            : new StateComparison(catalog, new StateTrail()) { IsDuringRead = true }.AreEqual(held, stored));
 
     /// <param name="Stored">For each slot; null where the state lacks it.</param>
     /// <param name="Values">The same, as far as they are read.</param>
-    private readonly record struct Members(ClassForm Form, JsonElement?[] Stored, Found?[] Values);
+    private readonly record struct Members(ClassForm Form, JsonElement?[] Stored, Found?[] Values)
+    {
+        public bool IsComplete { get; } = !Form.Slots.Where((slot, number) => slot.Field is not null && Stored[number] is null).Any();
+
+        /// <summary>Whether the setter of a slot runs. That of a simple value adds nothing where all fields come from the store.</summary>
+        public bool Runs(Slot slot) => slot.Set is not null && !(IsComplete && Form.Layout.IsAllStored && slot.IsSimple);
+    }
 }

@@ -17,7 +17,7 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
     /// <summary>Whether the state has a member that its class lacks.</summary>
     public bool IsPartial { get; private set; }
 
-    public Dictionary<string, JsonElement> Index => field ??= Header.IndexOf(root);
+    public Dictionary<string, JsonElement> Index => Parent?.Index ?? (field ??= Header.IndexOf(root));
 
     private JsonSerializer Foreign => field ??= catalog.CreateSerializer(this);
 
@@ -50,7 +50,9 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
 
         if (place.IsConverted)
         {
-            return new Found(ForeignJson.Read(Foreign, stored, place.Declared, place.Converter));
+            // A converter of the type knows it without Nullable.
+            object? free = initial.Value is not null && IsFree(initial, catalog.Of(initial.Value.GetType())) ? initial.Value : null;
+            return new Found(ForeignJson.Read(Foreign, stored, place.Converter is null ? place.Form.Type : place.Declared, place.Converter, free));
         }
 
         // Members are not read in the order in which they stand, so an object may have been read through a reference.
@@ -68,7 +70,7 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
             ClassForm members when stored.ValueKind == JsonValueKind.Object && header.Content is null =>
                 ReadObject(stored, header, members, initial),
             ForeignForm foreign =>
-                new Found(ForeignJson.Read(Foreign, header is { Id: null, Content: { } boxed } ? boxed : stored, foreign.Type, null)),
+                new Found(ForeignJson.Read(Foreign, header is { Id: null, Content: { } boxed } ? boxed : stored, foreign.Type)),
             Form form => throw new InvalidOperationException($"{form.Type} cannot take the stored value"),
         };
     }
@@ -113,7 +115,7 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
             (null, _) => content.EnumerateArray().Select(item => (default(Found), Read(item, items))),
             ({ } keys, JsonValueKind.Array) => content.EnumerateArray()
                 .Select(entry => (Read(entry.GetProperty(Header.EntryKey), keys), Read(entry.GetProperty(Header.EntryValue), items))),
-            ({ Form: ScalarForm names }, _) => content.EnumerateObject().Skip(header.Length)
+            _ when form.Names is { } names => content.EnumerateObject().Skip(header.Length)
                 .Select(entry => (new Found(names.ReadName(entry.Name)), Read(entry.Value, items))),
             _ => throw new InvalidOperationException($"the keys of {form.Type} cannot be read from names"),
         });
@@ -131,6 +133,7 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
         if (instance is not null)
         {
             _taken.Add(instance);
+            part?.Value = instance;
             _ = header.Id is { } id && _read.TryAdd(id, new Found(instance, part));
         }
     }

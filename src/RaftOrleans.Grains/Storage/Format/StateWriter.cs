@@ -15,12 +15,15 @@ namespace RaftOrleans.Grains;
 /// <param name="kept">The stored members that the classes lack; null if there are none.</param>
 internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMembers? kept) : IReferenceResolver
 {
+    /// <summary>A read needs more of the thread's stack for each level than a write.</summary>
+    private const int SureDepth = 100;
+
     private readonly Dictionary<object, string> _ids = new(ReferenceEqualityComparer.Instance);
     private Utf8JsonWriter _json = null!;
     private int _lastId;
 
     /// <summary>The bytes never stand in a page, so only what JSON needs is escaped.</summary>
-    public static JavaScriptEncoder Encoder => JavaScriptEncoder.UnsafeRelaxedJsonEscaping;
+    private static JavaScriptEncoder Encoder => JavaScriptEncoder.UnsafeRelaxedJsonEscaping;
 
     /// <summary>Whether the types of all values so far prove that they read back equal.</summary>
     public bool IsSure { get; private set; } = true;
@@ -58,7 +61,8 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
             return;
         }
 
-        IsSure &= !place.IsConverted && form!.IsSure && value is not DateTime { Kind: DateTimeKind.Local };
+        IsSure &= !place.IsConverted && form!.IsSure && value is not DateTime { Kind: DateTimeKind.Local }
+            && _json.CurrentDepth < SureDepth;
         if (place.IsConverted)
         {
             _json.WriteRawValue(ForeignJson.Write(Foreign, value, place.Declared, place.Converter));
@@ -75,7 +79,7 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
         }
         else if (form is ClassForm members)
         {
-            WriteObject(value, members, place, kept?.Match(stored, members));
+            WriteObject(value, members, place, kept?.Match(value, members, stored));
         }
         else
         {
@@ -92,7 +96,7 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
 
         // No read can make a query, or the hidden class of a collection expression. Their interface shows nothing but their items.
         Form form = catalog.Of(value.GetType());
-        bool isHidden = FormCatalog.IsPlatform(form.Type) || form.Type.Name.StartsWith('<');
+        bool isHidden = FormCatalog.IsHidden(form.Type);
         return form is ForeignForm { HasConverter: false } or ClassForm && value is IEnumerable && isHidden && place.Usual is CollectionForm
             ? place.Usual
             : form;
@@ -143,7 +147,7 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
             trail.Enter(slot.Member);
             if (slot.Get is not null && slot.IsWritten?.Invoke(value) != false)
             {
-                _json.WritePropertyName(slot.EncodedName);
+                _json.WritePropertyName(slot.Name);
                 Write(slot.Get(value), slot.Place, stored?.Members.GetValueOrDefault(slot.Member).Part);
             }
 
@@ -165,14 +169,14 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
 
     private void WriteCollection(object value, CollectionForm form, Place place, StoredPart? stored)
     {
-        string? comparer = value.GetType() == form.Type ? form.NameComparer(value) : null;
+        string? comparer = form.NameComparer(value);
         IsSure &= comparer != Comparers.Initial;
         bool hasId = form.Code.Refill is not null && catalog.Ids != PreserveReferencesHandling.None;
         bool hasLabel = form != place.Usual
             || catalog.Labels.HasFlag(form.Key is null ? TypeNameHandling.Arrays : TypeNameHandling.Objects);
 
         // A first name that begins with $ would count as metadata.
-        bool hasNames = form.Key?.Form is ScalarForm { IsName: true }
+        bool hasNames = form.Names is not null
             && form.Code.EntriesOf(value).FirstOrDefault().Key as string is not ['$', ..];
         bool isObject = hasId || hasLabel || hasNames || comparer is not null;
         if (isObject)
@@ -211,7 +215,7 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
 
     private void WriteEntries(object collection, CollectionForm form, Place items, bool hasNames, StoredPart? stored)
     {
-        KeptMembers.Entries? earlier = kept?.EntriesOf(stored, form.Key ?? items, isKeyed: form.Key is not null);
+        KeptMembers.Entries? earlier = kept?.EntriesOf(stored, isKeyed: form.Key is not null);
         foreach ((object? key, object? item) in form.Code.EntriesOf(collection))
         {
             (Found Key, Found Item) found = earlier?.Take(form.Key is null ? item : key) ?? default;

@@ -11,6 +11,9 @@ internal sealed class StoredPart(Form form)
 {
     public Form Form => form;
 
+    /// <summary>The instance that the read has made of an object.</summary>
+    public object? Value { get; set; }
+
     /// <summary>By their names in C#.</summary>
     public Dictionary<string, Found> Members { get; init; } = new(StringComparer.Ordinal);
 

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>Finds the stored state that each state of a transactional record has come from.</summary>
@@ -5,12 +7,13 @@ namespace RaftOrleans.Grains;
 /// A record has a committed state and pending ones, each with a sequence number. A transaction changes a copy of the state before it, and a
 /// commit moves a pending state. So names do not give the place of a state here, but its number does.
 /// </remarks>
-internal sealed class TransactionParts(FormCatalog catalog, StateReader reader, ClassForm record, StoredPart stored)
+internal sealed class TransactionParts(FormCatalog catalog, StateReader reader, Contents contents, ClassForm record, StoredPart stored)
 {
     private const string Committed = "CommittedState";
     private const string CommittedNumber = "CommittedSequenceId";
     private const string Pending = "PendingStates";
     private const string PendingState = "State";
+    private const string PendingTransaction = "TransactionId";
     private const string PendingNumber = "SequenceId";
 
     private Place States => SlotOf(record, Committed).Place;
@@ -20,10 +23,10 @@ internal sealed class TransactionParts(FormCatalog catalog, StateReader reader, 
     public StoredPart ArrangeFor(object written)
     {
         object[] pending = [.. ((IEnumerable<object>?)Get(written, Pending)) ?? []];
-        (long Number, object? State)[] states =
+        (long Number, object? State, object? Transaction)[] states =
         [
-            ((long)Get(written, CommittedNumber)!, Get(written, Committed)),
-            .. pending.Select(one => ((long)Get(one, PendingNumber)!, Get(one, PendingState))),
+            ((long)Get(written, CommittedNumber)!, Get(written, Committed), null),
+            .. pending.Select(one => ((long)Get(one, PendingNumber)!, Get(one, PendingState), Get(one, PendingTransaction))),
         ];
         List<(long Number, Found State)> sources = FindSources(states);
         Found[] found = Array.ConvertAll(
@@ -47,27 +50,27 @@ internal sealed class TransactionParts(FormCatalog catalog, StateReader reader, 
 
     private object? Get(object owner, string member) => SlotOf((ClassForm)catalog.Of(owner.GetType()), member).Get!(owner);
 
-    /// <summary>In their order. A pending state whose number now has another content was aborted, with all that followed it.</summary>
-    private List<(long Number, Found State)> FindSources((long Number, object? State)[] states)
+    /// <summary>In their order. One whose number has another content or transaction now was aborted, with all after it.</summary>
+    private List<(long Number, Found State)> FindSources((long Number, object? State, object? Transaction)[] states)
     {
-        KeptMembers contents = new(catalog, reader);
-        IEnumerable<(long Number, Found State)> pending = (stored.Members[Pending].Part?.Entries ?? [])
-            .Select(static entry => entry.Item.Part!.Members).Select(static one => ((long)one[PendingNumber].Value!, one[PendingState]));
         long committed = (long)stored.Members[CommittedNumber].Value!;
-        return
-        [
-            (committed, stored.Members[Committed]),
-            .. pending.Where(one => one.Number > committed).OrderBy(static one => one.Number)
-                .TakeWhile(one => !Array.Exists(states, state =>
-                state.Number == one.Number && contents.ContentOf(state.State, States) != contents.ContentOf(one.State.Value, States))),
-        ];
+        IEnumerable<(long Number, Found State)> pending = (stored.Members[Pending].Part?.Entries ?? [])
+            .Select(static entry => entry.Item.Part!.Members).Where(one => NumberOf(one) > committed).OrderBy(NumberOf)
+            .TakeWhile(one => !Array.Exists(states, next => next.Number == NumberOf(one) && Replaces(next.State, next.Transaction, one)))
+            .Select(static one => (NumberOf(one), one[PendingState]));
+        return [(committed, stored.Members[Committed]), .. pending];
+
+        static long NumberOf(Dictionary<string, Found> one) => (long)one[PendingNumber].Value!;
+
+        bool Replaces(object? state, object? transaction, Dictionary<string, Found> one) =>
+            contents.Of(state) != contents.Of(one[PendingState].Value) || transaction?.Equals(one[PendingTransaction].Value) == false;
     }
 
     /// <summary>Several states may have one source, and each must keep its values.</summary>
     private Found Check(object? state, Found source)
     {
-        KeptMembers kept = new(catalog, reader);
-        new StateWriter(catalog, new StateTrail(), kept).Write(new System.Buffers.ArrayBufferWriter<byte>(), state, States, source.Part);
+        KeptMembers kept = new(catalog, reader, contents);
+        new StateWriter(catalog, new StateTrail(), kept).Write(new ArrayBufferWriter<byte>(), state, States, source.Part);
         kept.RequireAllPlaced(source.Part);
         return source;
     }

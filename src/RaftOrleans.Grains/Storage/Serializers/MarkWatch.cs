@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 /// Each group has a record of its marks, to which every start adds its own. The states are read only if that record is missing, or names a
 /// mark without a reader. The record is a hint for this search alone, and no read or write depends on it.
 /// </remarks>
-internal sealed partial class MarkWatch(SiloGate gate, ILogger<MarkWatch> logger, [Clock] TimeProvider time) : SiloWorker(time)
+internal sealed partial class MarkWatch(ILogger<MarkWatch> logger, [Clock] TimeProvider time) : SiloWorker(time)
 {
     public const string RecordName = "marks";
 
@@ -74,7 +74,7 @@ internal sealed partial class MarkWatch(SiloGate gate, ILogger<MarkWatch> logger
             HashSet<string> marks = isEnough ? [.. recorded] : await SearchAsync(states, group, stop);
 
             // An unused group stays empty, and silos of 0.6.0 add no marks to a record.
-            bool needsRecord = marks.Count > 0 && gate.Gate.Active >= ClusterVersions.WholeStates;
+            bool needsRecord = marks.Count > 0 && !states.HasEarlierSilos;
             marks.Add(states.Mark.Name);
             return !needsRecord || marks.SetEquals(recorded)
                 || (await group.PutAsync(RecordName, record.Version, Encoding.UTF8.GetBytes(string.Join('\n', marks)), stop)).IsDone;
@@ -113,6 +113,6 @@ internal sealed partial class MarkWatch(SiloGate gate, ILogger<MarkWatch> logger
         return marks;
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The rollout must not go on: {Finding}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "This silo holds the rollout, because {Finding}")]
     private partial void LogUnreadable(string finding);
 }

@@ -21,7 +21,10 @@ internal sealed class StateSerializer(SerializerChoice choice, DefaultFormat for
     public SerializerChoice Choice => choice;
 
     /// <summary>The mark of the states that it writes now.</summary>
-    public StateMark Mark => version.Active() >= ClusterVersions.WholeStates ? choice.Mark : choice.Writer.Mark;
+    public StateMark Mark => HasEarlierSilos ? choice.Writer.Mark : choice.Mark;
+
+    /// <summary>Whether silos of 0.6.0 may run, or come back.</summary>
+    public bool HasEarlierSilos => version.Active() < ClusterVersions.WholeStates;
 
     public BinaryData Serialize<T>(T? input) => new(Write(input, default, earlier: default).Bytes);
 
@@ -125,6 +128,9 @@ internal sealed class StateSerializer(SerializerChoice choice, DefaultFormat for
         return payload;
     }
 
-    private InvalidOperationException Refusal<T>(string verb, StateTrail trail, Exception cause, string remedy = "") =>
-        new($"{typeof(T)} is not {verb} grain storage '{choice.Storage}', because of {trail}: {cause.Message}{remedy}", cause);
+    private InvalidOperationException Refusal<T>(string verb, StateTrail trail, Exception cause, string remedy = "")
+    {
+        string causes = cause.InnerException is null ? cause.Message : $"{cause.Message} {cause.GetBaseException().Message}";
+        return new($"{typeof(T)} is not {verb} grain storage '{choice.Storage}', because of {trail}: {causes}{remedy}", cause);
+    }
 }

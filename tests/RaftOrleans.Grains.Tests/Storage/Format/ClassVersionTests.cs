@@ -1,4 +1,6 @@
+using System.ComponentModel;
 using Newtonsoft.Json;
+using Newtonsoft.Json.Converters;
 using Orleans.Transactions;
 using Orleans.Transactions.Abstractions;
 
@@ -8,7 +10,7 @@ namespace RaftOrleans.Grains.Tests.StateFormats;
 public sealed class ClassVersionTests
 {
     private readonly Build _first = new(typeof(First));
-    private readonly Build _second = new(typeof(Second));
+    private readonly Build _second = new(typeof(Second), static settings => settings.Converters.Add(new StringEnumConverter()));
 
     private string Stored => _second.Write(new Second.Cart
     {
@@ -61,6 +63,9 @@ public sealed class ClassVersionTests
 
         Refuses(Stored, static cart => cart.Lines[0].Name = "green tea");
         Refuses(Stored, static cart => cart.Saved = new() { ["b"] = cart.Saved["a"] });
+        Refuses(Stored, static cart => (cart.Best, cart.Saved["a"]) = (cart.Saved["a"], cart.Best!));
+        Refuses(Stored, static cart => cart.Best = cart.Lines[0]);
+        Refuses(Stored, static cart => (cart.Lines, cart.Best) = ([.. cart.Lines, cart.Best!], new First.Line()));
         Refuses(twice, static cart => cart.Lines.RemoveAt(0));
 
         void Refuses(string stored, Action<First.Cart> change) => Assert.Contains(
@@ -81,6 +86,31 @@ public sealed class ClassVersionTests
         Assert.Equal((5, 6), (cart.Bonus!.Cents, cart.Price!.Cents));
         Assert.NotNull(_first.Read<First.Cart>(objects).Best);
         Assert.Throws<InvalidOperationException>(() => _first.Change<First.Cart>(objects, static cart => cart.Total++));
+    }
+
+    [Fact]
+    public void An_item_that_refers_to_its_owner_does_not_change_with_it()
+    {
+        Second.Cart cart = new();
+        cart.Lines.Add(new Second.Line { Discount = 2, Owner = cart });
+
+        string changed = _first.Change<First.Cart>(_second.Write(cart), static read => read.Total++);
+
+        Assert.Equal(2, _second.Read<Second.Cart>(changed).Lines[0].Discount);
+    }
+
+    [Fact]
+    public void Ordinary_changes_of_a_class_read_as_their_author_expects()
+    {
+        First.Sheet sheet = new() { Name = "TEA", Hours = { [DayOfWeek.Monday] = 8 } };
+        sheet.Add(5);
+        string stored = _first.Write(sheet);
+
+        Second.Sheet read = _second.Read<Second.Sheet>(stored);
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => new Build(typeof(Renamed)).Read<Renamed.Sheet>(stored));
+
+        Assert.Equal((5, "tea", 9, 7, 8), (read.Sum, read.Lower, read.Limit, read.Pages, read.Hours[DayOfWeek.Monday]));
+        Assert.Contains("lacks '_total'", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -130,6 +160,23 @@ public sealed class ClassVersionTests
         public sealed class Line
         {
             public string Name { get; set; } = "";
+
+            public Cart? Owner { get; set; }
+        }
+
+        public sealed class Sheet
+        {
+            private int _total;
+
+            public int Sum => _total;
+
+            public string Name { get; set; } = "";
+
+            public int? Limit { get; set; }
+
+            public Dictionary<DayOfWeek, int> Hours { get; } = [];
+
+            public void Add(int amount) => _total += amount;
         }
 
         public sealed class Cart
@@ -156,7 +203,31 @@ public sealed class ClassVersionTests
 
             public int Discount { get; set; } = 9;
 
+            public Cart? Owner { get; set; }
+
             public override string ToString() => $"{Name} {Discount}";
+        }
+
+        public sealed class Sheet
+        {
+            [Id(0)]
+            private int _total;
+
+            public int Sum => _total;
+
+            public string Name { get; set => (field, Lower) = (value, value.ToLowerInvariant()); } = "";
+
+            public string? Lower { get; private set; }
+
+            public int Limit { get; set; } = 9;
+
+            [DefaultValue(7)]
+            [JsonProperty(DefaultValueHandling = DefaultValueHandling.Populate)]
+            public int Pages { get; set; }
+
+            public Dictionary<DayOfWeek, int> Hours { get; } = [];
+
+            public void Add(int amount) => _total += amount;
         }
 
         public sealed class Cart
@@ -181,6 +252,15 @@ public sealed class ClassVersionTests
 
     private static class Renamed
     {
+        public sealed class Sheet
+        {
+            private int _total;
+
+            public int Sum => Math.Max(_total, 0);
+
+            public void Add(int amount) => _total += amount;
+        }
+
         public sealed class Line
         {
             public string? Title { get; set; }

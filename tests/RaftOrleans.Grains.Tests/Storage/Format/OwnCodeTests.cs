@@ -1,0 +1,149 @@
+using System.Collections.Frozen;
+using System.Runtime.Serialization;
+using Newtonsoft.Json;
+
+namespace RaftOrleans.Grains.Tests.StateFormats;
+
+/// <summary>The constructors, setters and converters of a class do after a read what they do with Orleans' JSON.</summary>
+public sealed class OwnCodeTests
+{
+    private readonly Build _build = new(typeof(OwnCodeTests), static settings => settings.Converters.Add(new CentsAsNumber()));
+
+    [Fact]
+    public void A_constructor_and_a_setter_connect_what_is_not_stored()
+    {
+        Family read = _build.Copy(new Family([new Child()]) { Guest = new Child() });
+
+        Assert.All([read.Children[0], read.Guest!], child => Assert.Same(read, child.Parent));
+    }
+
+    [Fact]
+    public void Setters_run_in_the_order_of_the_members()
+    {
+        Menu read = _build.Copy(new Menu { Items = ["tea", "hat"], Index = 1, IsClosed = true });
+
+        Assert.Equal(("hat", true), (read.Shown, read.IsClosed));
+    }
+
+    [Fact]
+    public void A_static_instance_that_a_constructor_chooses_is_neither_changed_nor_copied()
+    {
+        List<Plan> read = _build.Copy(new List<Plan> { new(isGold: true), new(isGold: false) { Limits = [77] } });
+
+        Assert.Equal((1, 77), (Plan.Silver[0], read[1].Limits[0]));
+        Assert.Same(Unit.Kilo, read[0].Unit);
+    }
+
+    [Fact]
+    public void Views_callbacks_and_converters_keep_working()
+    {
+        Index read = _build.Copy(new Index { Price = new Cents(5), Tags = null });
+        read.Map["tea"] = 1;
+
+        Assert.Equal(["tea"], read.Keys);
+        Assert.Equal((5, 0), (read.Price!.Value.Amount, read.Tags!.Count));
+        Assert.True(_build.Copy<IReadOnlySet<string>>(FrozenSet.Create(StringComparer.OrdinalIgnoreCase, "tea")).Contains("TEA"));
+    }
+
+    [Fact]
+    public void A_view_of_a_field_that_is_not_stored_fails_the_write()
+    {
+        Basket basket = new();
+        basket.Add(1);
+
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => _build.Write(basket));
+
+        Assert.StartsWith("its member 'Items'", refusal.Message, StringComparison.Ordinal);
+    }
+
+    private readonly record struct Cents(long Amount);
+
+    private sealed class CentsAsNumber : JsonConverter<Cents>
+    {
+        public override void WriteJson(JsonWriter writer, Cents value, JsonSerializer serializer) => writer.WriteValue(value.Amount);
+
+        public override Cents ReadJson(
+            JsonReader reader, Type objectType, Cents existingValue, bool hasExistingValue, JsonSerializer serializer) =>
+            new((long)reader.Value!);
+    }
+
+    private sealed class Child
+    {
+        [JsonIgnore]
+        public Family? Parent { get; set; }
+    }
+
+    private sealed class Family
+    {
+        public Family(List<Child> children)
+        {
+            Children = children;
+            children.ForEach(child => child.Parent = this);
+        }
+
+        public List<Child> Children { get; }
+
+        public Child? Guest { get; set => (field = value)?.Parent = this; }
+    }
+
+    private sealed class Menu
+    {
+        public List<string> Items { get; set; } = [];
+
+        public int Index { get; set => (field, Shown) = IsClosed ? throw new InvalidOperationException("closed") : (value, Items[value]); }
+
+        public bool IsClosed { get; set; }
+
+        [JsonIgnore]
+        public string? Shown { get; private set; }
+    }
+
+    private sealed class Unit(string name)
+    {
+        public static readonly Unit Kilo = new("kg");
+
+        public string Name { get; } = name;
+    }
+
+    private sealed class Plan(bool isGold)
+    {
+        public static readonly List<int> Gold = [9];
+        public static readonly List<int> Silver = [1];
+
+        public bool IsGold { get; } = isGold;
+
+        public List<int> Limits { get; set; } = isGold ? Gold : Silver;
+
+        public Unit Unit { get; } = Unit.Kilo;
+
+        [JsonIgnore]
+        public Lock Gate { get; } = new();
+    }
+
+    private sealed class Index
+    {
+        public Index() => Keys = Map.Keys;
+
+        public Dictionary<string, int> Map { get; } = [];
+
+        public IEnumerable<string> Keys { get; }
+
+        public Cents? Price { get; set; }
+
+        public List<string>? Tags { get; set; }
+
+        [OnDeserialized]
+        private void Fill(StreamingContext context) => Tags ??= [];
+    }
+
+    private sealed class Basket
+    {
+        private readonly List<int> _all = [];
+
+        public Basket() => Items = _all.AsReadOnly();
+
+        public IReadOnlyList<int> Items { get; }
+
+        public void Add(int item) => _all.Add(item);
+    }
+}
