@@ -196,7 +196,8 @@ internal sealed class ClassLayout
     private bool AnswersFrom(MethodInfo method, FieldInfo field)
     {
         Type type = Nullable.GetUnderlyingType(field.FieldType) ?? field.FieldType;
-        bool isQuery = IsCallable(method) && method.ReturnType != typeof(void) && (!method.IsSpecialName || method.GetParameters().Length > 0)
+        bool isQuery = IsCallable(method) && method.ReturnType != typeof(void)
+            && (!method.IsSpecialName || method.GetParameters().Length > 0)
             && method.GetBaseDefinition().DeclaringType != typeof(object);
         bool isData = type.IsValueType || type.IsAssignableTo(typeof(IEnumerable)) || method.ReturnType.IsAssignableFrom(type);
         return isQuery && isData && MethodCode.Loads(method, field) && !MethodCode.Sets(method, field) && !MethodCode.Refers(method, field)

@@ -117,7 +117,8 @@ internal sealed class CollectionForm : Form
 
     /// <param name="collection">One of this type, or one that is stored as this type, such as a frozen set.</param>
     public object? ComparerOf(object collection) =>
-        (_comparer is null || collection.GetType() == Type ? _comparer : collection.GetType().GetProperty(_comparer.Name))?.GetValue(collection);
+        (_comparer is null || collection.GetType() == Type ? _comparer : collection.GetType().GetProperty(_comparer.Name))
+            ?.GetValue(collection);
 
     /// <summary>Whether a read can fill this collection.</summary>
     public bool Fits(object collection, string? comparer) => comparer == Comparers.Initial || NameComparer(collection) == comparer;

@@ -46,7 +46,8 @@ internal sealed class Contents(FormCatalog catalog)
     private int OfEntry((object? Key, object? Value) entry) =>
         entry.Key is null ? Of(entry.Value) : OfParts(typeof(DictionaryEntry), [Of(entry.Key), Of(entry.Value)], hasOrder: true);
 
-    private int OfParts(Type? type, IEnumerable<int> parts, bool hasOrder) => Number(type, string.Join(',', hasOrder ? parts : parts.Order()));
+    private int OfParts(Type? type, IEnumerable<int> parts, bool hasOrder) =>
+        Number(type, string.Join(',', hasOrder ? parts : parts.Order()));
 
     private int Number(Type? type, object content) =>
         _numbers.TryAdd((type, content), _numbers.Count) ? _numbers.Count - 1 : _numbers[(type, content)];

@@ -76,7 +76,9 @@ internal sealed partial class StateReader
         ? form.Create([])
         : throw new InvalidOperationException($"{form.Type} has no constructor that a read can call; mark one with [JsonConstructor]");
 
-    /// <summary>A constructor may reject the values of a later time, so it runs only where it can add something to the stored fields.</summary>
+    /// <summary>
+    /// A constructor may reject the values of a later time, so it runs only where it can add something to the stored fields.
+    /// </summary>
     private static bool NeedsConstructor(Members members) => !members.Form.Layout.IsAllStored || members.Form.MayWire || !members.IsComplete
         || Array.Exists(members.Stored, static value => value is not null && Header.Of(value.Value).Comparer == Comparers.Initial);
 
@@ -119,7 +121,8 @@ internal sealed partial class StateReader
         return missing.Length == 0 ? values : throw new InvalidOperationException(
             $"the stored {form.Type} has {Quote(lacked.Select(static member => member.Name))} and lacks"
             + $" {Quote(missing)}; if a member was renamed, give it [JsonProperty(\"{lacked[0].Name}\")]"
-            + $" of Newtonsoft.Json, and if the stored value may go, give the class [RemovedProperties(\"{lacked[0].Name}\")]");
+            + " of Newtonsoft.Json, in a record with the target 'property:';"
+            + $" if the stored value may go, give the class [RemovedProperties(\"{lacked[0].Name}\")]");
 
         static string Quote(IEnumerable<string> names) => string.Join(", ", names.Select(static name => $"'{name}'"));
     }

@@ -52,7 +52,8 @@ internal sealed partial class StateReader(FormCatalog catalog, StateTrail trail,
         {
             // A converter of the type knows it without Nullable.
             object? free = initial.Value is not null && IsFree(initial, catalog.Of(initial.Value.GetType())) ? initial.Value : null;
-            return new Found(ForeignJson.Read(Foreign, stored, place.Converter is null ? place.Form.Type : place.Declared, place.Converter, free));
+            Type declared = place.Converter is null ? place.Form.Type : place.Declared;
+            return new Found(ForeignJson.Read(Foreign, stored, declared, place.Converter, free));
         }
 
         // Members are not read in the order in which they stand, so an object may have been read through a reference.

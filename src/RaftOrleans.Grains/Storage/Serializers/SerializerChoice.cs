@@ -50,7 +50,8 @@ internal sealed class SerializerChoice(string storage, MarkedSerializer usual, I
 
     private IGrainStorageSerializer? FindReader(StateMark mark)
     {
-        IGrainStorageSerializer? registered = FindKeyed(mark.ServiceKey);
+        // No registration takes the states of the present writer from it.
+        IGrainStorageSerializer? registered = mark.Name == Mark.Name ? null : FindKeyed(mark.ServiceKey);
         if (mark == StateMark.Whole)
         {
             // A class of the application that has replaced the default may expect to convert these states, as with any other provider.

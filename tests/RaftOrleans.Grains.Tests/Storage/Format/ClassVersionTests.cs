@@ -264,6 +264,8 @@ public sealed class ClassVersionTests
         public sealed class Line
         {
             public string? Title { get; set; }
+
+            public object? Owner { get; set; }
         }
     }
 
@@ -282,6 +284,8 @@ public sealed class ClassVersionTests
         public sealed class Line
         {
             public string? Title { get; set; }
+
+            public object? Owner { get; set; }
         }
     }
 }
