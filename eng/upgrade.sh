@@ -30,7 +30,11 @@ build() {
   tree=$(mktemp -d --tmpdir="$work")
   git -C "$root" archive "$1" | tar -x -C "$tree"
   if [ -d "$tree/bench/RaftOrleans.Rehearsal" ]; then project=RaftOrleans.Rehearsal; fi
-  dotnet build "$tree/bench/$project" -c Release -v quiet -p:RunAnalyzers=false </dev/null >&2
+
+  # An earlier commit may target an earlier .NET. This SDK builds it too, and this runtime runs it.
+  rm "$tree/global.json"
+  dotnet build "$tree/bench/$project" -c Release -v quiet -p:RunAnalyzers=false -p:TreatWarningsAsErrors=false -p:RollForward=Major \
+    </dev/null >&2
 
   # An interrupted copy must not count as built.
   mkdir -p "$program.part"

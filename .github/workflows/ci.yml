@@ -28,7 +28,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: dotnet build
       - run: dotnet test --no-build
 
@@ -46,14 +46,17 @@ jobs:
       - run: |
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl gcc git iproute2 libc6-dev libicu72 \
-            nodejs postgresql procps python3
+            libatomic1 postgresql procps python3
       - uses: actions/checkout@v5
         with:
           # The rolling upgrade builds the last release.
           fetch-depth: 0
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -68,7 +71,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: eng/newest-orleans.sh
 
   audit:
@@ -78,7 +81,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # An advisory is a warning, and warnings are errors.
       - run: |
           for project in . tests/RaftOrleans.Dashboard.Tests bench/RaftOrleans.*; do

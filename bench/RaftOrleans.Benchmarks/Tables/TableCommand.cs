@@ -23,7 +23,7 @@ internal sealed class TableCommand : Command
         {
             if (parsed.GetValue(seconds) is not (>= 0.1 and <= 60) || parsed.GetValue(runs) is < 1 or > 99)
             {
-                await Console.Error.WriteLineAsync("--seconds must be 0.1 to 60, and --runs 1 to 99");
+                await Console.Error.WriteLineAsync("--seconds must be 0.1 to 60, and --runs 1 to 99", CancellationToken.None);
                 return 1;
             }
 

@@ -56,7 +56,7 @@ internal static class WorkspaceCommands
             }
             catch (Exception error) when (error is BenchmarkException or IOException or UnauthorizedAccessException)
             {
-                await Console.Error.WriteLineAsync(error.Message);
+                await Console.Error.WriteLineAsync(error.Message, CancellationToken.None);
                 return 1;
             }
         });

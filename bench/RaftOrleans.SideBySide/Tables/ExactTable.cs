@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using System.Net.Http.Json;
 using System.Text.Json;
 using static RaftOrleans.SideBySide.WorkspaceCommands;
 

@@ -34,7 +34,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
         Task<(GroupSpecification?, NodePlaces)> asking = Links is null
             ? GrainCall.Run(grains.GetControl(group).Describe, Control, time, CancellationToken.None)
             : GrainCall.Run(Links.DescribeAsync(), Control, time, CancellationToken.None);
-        while (local is not null && await Task.WhenAny(asking, Task.Delay(RecordTimeout, time)) != asking)
+        while (local is not null && !await asking.EndsWithinAsync(RecordTimeout, time))
         {
             // The group may serve while neither its record nor its control can be reached.
             if (local.FindAny(group) is { Shape: { } shape })

@@ -43,7 +43,7 @@ internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle s
         if (await Task.WhenAny(ended, link.IsDead ? Task.CompletedTask : direct.Closed) != ended)
         {
             // A silo that was only paused still reads what is on its way.
-            await Task.WhenAny(ended, Task.Delay(DrainFor, time));
+            await ended.EndsWithinAsync(DrainFor, time);
         }
         else if (direct.IsOpen)
         {

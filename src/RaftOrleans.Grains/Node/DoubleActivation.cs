@@ -65,7 +65,7 @@ internal sealed class DoubleActivation(NodeProcess first)
                 core.StepDown(now);
                 core.Campaign(isForced: true, now);
             });
-        return await Task.WhenAny(_fenced.Task, Task.Delay(FenceTimeout, time)) == _fenced.Task;
+        return await _fenced.Task.EndsWithinAsync(FenceTimeout, time);
     }
 
     public void OnFenced() => _fenced.TrySetResult();

@@ -132,7 +132,8 @@ internal sealed class EventPrinter(ILab lab, SiloSettings settings, TimeSpan sin
         {
             _hasToldLimit = true;
             await output.WriteLineAsync(
-                $"The host prints the events of at most {MaxGroups} groups. For any other: raft events --follow --group NAME");
+                $"The host prints the events of at most {MaxGroups} groups. For any other: raft events --follow --group NAME",
+                CancellationToken.None);
         }
     }
 

@@ -253,7 +253,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             if (explain() is var reason && reason != told)
             {
                 told = reason;
-                await error.WriteLineAsync(reason);
+                await error.WriteLineAsync(reason, CancellationToken.None);
             }
         }
 

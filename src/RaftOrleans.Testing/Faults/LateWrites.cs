@@ -47,7 +47,7 @@ internal sealed class LateWrites : IWriteFault, IDisposable
     private Task<bool> HoldAsync(string state, IGrainContext writer) => Task.Run(async () =>
     {
         Task overtaken = _nextWrites.GetOrAdd(state, static _ => NewSignal()).Task;
-        Task over = Task.WhenAny(_ended.Task, Task.Delay(MaxDelay));
+        Task over = _ended.Task.EndsWithinAsync(MaxDelay, TimeProvider.System);
         Interlocked.Increment(ref _held);
         await Task.WhenAny(_released.Task, over);
         bool mayWrite = !_deactivating.ContainsKey(writer) || await Task.WhenAny(overtaken, over) == overtaken;

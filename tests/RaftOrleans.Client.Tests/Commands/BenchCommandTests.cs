@@ -29,7 +29,7 @@ public sealed class BenchCommandTests
 
         Raft run = (await Raft.RunAsync(server, "bench", "--callers", "2", "--seconds", "500ms", "--payload", "8", "--json")).Succeeds();
 
-        Assert.True(JsonElement.DeepEquals(JsonDocument.Parse(Canned.Bench).RootElement, run.Json));
+        Assert.True(JsonElement.DeepEquals(JsonElement.Parse(Canned.Bench), run.Json));
         Assert.Equal(0.5, server.Only("POST /api/groups/default/bench")["seconds"].GetDouble());
     }
 

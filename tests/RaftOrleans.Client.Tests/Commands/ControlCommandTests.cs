@@ -57,7 +57,7 @@ public sealed class ControlCommandTests
 
         Assert.Equal("crashed n2", run.Lines.Single());
         string sent = server.Only($"POST /api/control/{control}").Body;
-        Assert.True(JsonElement.DeepEquals(JsonDocument.Parse(body).RootElement, JsonDocument.Parse(sent).RootElement), sent);
+        Assert.True(JsonElement.DeepEquals(JsonElement.Parse(body), JsonElement.Parse(sent)), sent);
         Assert.True((await Raft.RunAsync(server, [.. command.Split(' '), "--json"])).Succeeds().Json.GetProperty("success").GetBoolean());
     }
 

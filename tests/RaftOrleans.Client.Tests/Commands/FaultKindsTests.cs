@@ -47,7 +47,7 @@ public sealed class FaultKindsTests(GrainHost host)
     {
         Assert.True(Commands.TryGetValue(kind, out string? commands), $"give {kind} a command in this test");
         Assert.True(
-            JsonSerializerOptions.Default.GetTypeInfo(typeof(Fault)).PolymorphismOptions!.DerivedTypes
+            JsonSerializerOptions.Default.GetTypeInfo<Fault>().PolymorphismOptions!.DerivedTypes
                 .Any(one => one.DerivedType.Name == kind),
             $"{kind} cannot travel between silos; give it a [JsonDerivedType] in its file");
         if (commands is null)

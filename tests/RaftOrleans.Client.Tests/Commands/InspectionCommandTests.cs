@@ -69,7 +69,7 @@ public sealed class InspectionCommandTests
         (await Raft.RunAsync(server, "log", "n1", "--export", directory.Path)).Succeeds();
 
         Assert.Equal("11, 3, SET x = 1\n", await File.ReadAllTextAsync(Path.Combine(directory.Path, "n1.txt")));
-        JsonElement json = JsonDocument.Parse(await File.ReadAllTextAsync(Path.Combine(directory.Path, "n1.json"))).RootElement;
+        JsonElement json = JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(directory.Path, "n1.json")));
         Assert.Equal(4, json.GetProperty("current_term").GetInt64());
         Assert.Equal("n2", json.GetProperty("voted_for").GetString());
         Assert.Equal(2, json.GetProperty("log").GetArrayLength());
@@ -113,7 +113,7 @@ public sealed class InspectionCommandTests
 
         Raft run = (await Raft.RunAsync(server, "events", "--follow", "--after", "4", "--count", "3", "--json")).Succeeds();
 
-        Assert.Equal([5, 6, 7], run.Lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("number").GetInt32()));
+        Assert.Equal([5, 6, 7], run.Lines.Select(line => JsonElement.Parse(line).GetProperty("number").GetInt32()));
         Assert.Equal("4", server.Requests[0].Headers["Last-Event-ID"]);
         Assert.Equal("6", server.Requests[1].Headers["Last-Event-ID"]);
         Assert.Equal("?after=6&follow=true", server.Requests[1].Query);
@@ -142,7 +142,7 @@ public sealed class InspectionCommandTests
         int count = told.Split(' ').Length;
         Raft run = (await Raft.RunAsync(server, "events", "--follow", "--after", "4", "--count", $"{count}", "--json")).Succeeds();
 
-        Assert.Equal(told, string.Join(' ', run.Lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("number"))));
+        Assert.Equal(told, string.Join(' ', run.Lines.Select(line => JsonElement.Parse(line).GetProperty("number"))));
     }
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class StatusCommandTests
 
         JsonElement json = (await Raft.RunAsync(server, "status", "--json")).Succeeds().Json;
 
-        Assert.True(JsonElement.DeepEquals(JsonDocument.Parse(Canned.Status).RootElement, json));
+        Assert.True(JsonElement.DeepEquals(JsonElement.Parse(Canned.Status), json));
     }
 
     [Fact]
@@ -147,7 +147,7 @@ public sealed class StatusCommandTests
         Raft run = (await Raft.RunAsync(server, "watch", "--count", "2", "--interval", "1ms", "--json")).Succeeds();
 
         Assert.Equal(2, run.Lines.Count);
-        Assert.All(run.Lines, line => Assert.Equal("n2", JsonDocument.Parse(line).RootElement.GetProperty("leader").GetString()));
+        Assert.All(run.Lines, line => Assert.Equal("n2", JsonElement.Parse(line).GetProperty("leader").GetString()));
     }
 
     [Fact]

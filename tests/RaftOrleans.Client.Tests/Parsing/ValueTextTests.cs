@@ -22,7 +22,7 @@ public sealed class ValueTextTests
     [InlineData("1 2", "\"1 2\"")]
     [InlineData("'x'", "\"'x'\"")]
     public void A_value_is_JSON_else_text(string text, string json) =>
-        Assert.True(JsonElement.DeepEquals(JsonDocument.Parse(json).RootElement, ValueArgument.Parse(text)));
+        Assert.True(JsonElement.DeepEquals(JsonElement.Parse(json), ValueArgument.Parse(text)));
 
     [Theory]
     [InlineData("hello")]

@@ -6,7 +6,7 @@ namespace RaftOrleans.Client.Tests;
 internal sealed record Raft(int ExitCode, string Out, string Error)
 {
     /// <summary>Standard output as the one JSON document it has to be.</summary>
-    public JsonElement Json => JsonDocument.Parse(Out).RootElement;
+    public JsonElement Json => JsonElement.Parse(Out);
 
     /// <summary>The lines of standard output, without the ends of lines.</summary>
     public IReadOnlyList<string> Lines => Out.Split('\n', StringSplitOptions.RemoveEmptyEntries);

@@ -6,5 +6,5 @@ namespace RaftOrleans.Client.Tests;
 internal sealed record StubRequest(string Method, string Path, string Query, string Body, IReadOnlyDictionary<string, string> Headers)
 {
     /// <summary>A member of the JSON body.</summary>
-    public JsonElement this[string name] => JsonDocument.Parse(Body).RootElement.GetProperty(name);
+    public JsonElement this[string name] => JsonElement.Parse(Body).GetProperty(name);
 }

@@ -49,7 +49,7 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         do
         {
             await WriteAsync(writer);
-            await Task.WhenAny(changing, Task.Delay(20));
+            await changing.EndsWithinAsync(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }
         while (!changing.IsCompleted);
         await changing;

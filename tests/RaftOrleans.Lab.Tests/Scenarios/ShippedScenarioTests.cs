@@ -111,7 +111,7 @@ public sealed class ShippedScenarioTests
     {
         ScenarioResult result = ScenarioRunner.RunSimulated(ScenarioLibrary.Shipped.Load("isolated-leader-read"));
 
-        JsonElement json = JsonDocument.Parse(result.ToJson()).RootElement;
+        JsonElement json = JsonElement.Parse(result.ToJson());
         Assert.Equal("isolated-leader-read", json.GetProperty("scenario").GetString());
         Assert.Equal("simulated", json.GetProperty("world").GetString());
         Assert.True(json.GetProperty("held").GetBoolean());

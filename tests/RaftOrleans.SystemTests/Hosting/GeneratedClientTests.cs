@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 
 namespace RaftOrleans.SystemTests;
 
@@ -107,7 +106,7 @@ public sealed class GeneratedClientTests
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup>
                     <OutputType>Exe</OutputType>
-                    <TargetFramework>net10.0</TargetFramework>
+                    <TargetFramework>net11.0</TargetFramework>
                     <ImplicitUsings>enable</ImplicitUsings>
                     <RunAnalyzers>false</RunAnalyzers>
                     <NuGetAudit>false</NuGetAudit>

@@ -149,7 +149,7 @@ public sealed class HotReloadTests : IDisposable
         File.WriteAllText(Path.Combine(Sources, "Shop.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <RunAnalyzers>false</RunAnalyzers>
                 <UseSharedCompilation>false</UseSharedCompilation>

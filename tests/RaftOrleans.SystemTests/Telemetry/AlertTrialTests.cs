@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using RaftOrleans.SystemTests.Storage;
 using static RaftOrleans.SystemTests.AlertTimeline;
 
