@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace RaftOrleans.Web;
 
 /// <summary>The values that a field of a request takes, where its type does not tell.</summary>
@@ -8,7 +10,7 @@ internal sealed class AllowedAttribute : Attribute
 
     public AllowedAttribute(long least, long most) => (Least, Most) = (least, most);
 
-    public AllowedAttribute(double least, double most) => (Least, Most) = ((decimal)least, (decimal)most);
+    public AllowedAttribute(double least, double most) => (Least, Most) = (AsWritten(least), AsWritten(most));
 
     /// <summary>The values in words, or null for a range.</summary>
     public string? Words { get; }
@@ -16,6 +18,10 @@ internal sealed class AllowedAttribute : Attribute
     public decimal Least { get; }
 
     public decimal Most { get; }
+
+    /// <summary>A cast would give the exact value of the double, and that of 0.1 is above 0.1.</summary>
+    private static decimal AsWritten(double bound) =>
+        decimal.Parse(bound.ToString(CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
 }
 
 /// <summary>Marks a text that names nodes. A client may write the number alone: 1 for n1.</summary>

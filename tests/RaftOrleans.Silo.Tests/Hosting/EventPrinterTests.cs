@@ -89,6 +89,8 @@ public sealed class EventPrinterTests : IDisposable
 
         public override void WriteLine(string? value) => _lines.Writer.TryWrite(value);
 
+        public override void WriteLine(ReadOnlySpan<char> buffer) => WriteLine(buffer.ToString());
+
         /// <summary>Reads on until a line has the text, and returns all that it has read.</summary>
         public async Task<string> UntilAsync(string text)
         {

@@ -176,8 +176,7 @@ internal sealed partial class YamlReader
             return new YamlText("", true, (int)alias.Start.Line, (int)alias.Start.Column);
         }
 
-        // After a colon without a key, the library ends the mapping where a value belongs.
-        NodeEvent node = next as NodeEvent ?? throw new YamlException(next.Start, next.End, "a key or a value is missing");
+        NodeEvent node = next as NodeEvent ?? throw Missing(next);
         Check(node);
         return node switch
         {
@@ -206,6 +205,11 @@ internal sealed partial class YamlReader
         Dictionary<string, YamlText> seen = new(StringComparer.Ordinal);
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
+            if (_parser.Current is Scalar { Value: "", Style: ScalarStyle.Plain } empty)
+            {
+                throw Missing(empty);
+            }
+
             if (ReadItem(depth + 1) is not YamlText key)
             {
                 throw new YamlException(_parser.Current!.Start, _parser.Current.End, "a key is not a word");
@@ -224,6 +228,8 @@ internal sealed partial class YamlReader
 
         return new YamlMap(entries, place.Line, place.Column);
     }
+
+    private static YamlException Missing(ParsingEvent place) => new(place.Start, place.End, "a key or a value is missing");
 
     private static YamlText TextOf(Scalar scalar)
     {
