@@ -52,7 +52,9 @@ internal sealed class ClusterMetrics
                 ("away", static report => report.Silos.Count(static silo => silo is { IsRunning: false, MayGo: false }))),
             Count("raft.cluster.groups", "{group}", "All groups", static report => report.Groups),
             Count("raft.cluster.groups.troubled", "{group}", "Groups that lack something", static report => report.GroupsInTrouble),
-            Count("raft.cluster.groups.leaderless", "{group}", "Groups without a leader", static report => report.GroupsWithoutLeader),
+            Count(
+                "raft.cluster.groups.leaderless", "{group}", "Groups without a leader, apart from withdrawn ones",
+                static report => report.GroupsWithoutLeader),
             Count("raft.cluster.groups.differing", "{group}", "Groups whose copies differ", static report => report.GroupsThatDiffer),
             Count("raft.cluster.nodes.down", "{node}", "Voters that do not run", static report => report.NodesDown),
             Count("raft.cluster.nodes.behind", "{node}", "Voters that are catching up or have forgotten entries", static report => report.NodesBehind),
