@@ -117,6 +117,14 @@ public sealed class DefaultFormatTests
     }
 
     [Fact]
+    public void A_union_keeps_its_case()
+    {
+        Answer[] read = _build.Copy<Answer[]>([new Point(1, 0), 2, default]);
+
+        Assert.Equal([new Point(1, 0), 2, null], read.Select(static one => one.Value));
+    }
+
+    [Fact]
     public void Any_key_of_a_dictionary_comes_back()
     {
         Dictionary<string, string> texts = new() { ["$id"] = "a", ["$ref"] = "1" };
@@ -208,6 +216,8 @@ public sealed class DefaultFormatTests
     }
 
     private sealed record Point(int X, int Y = 5);
+
+    private union Answer(Point, int);
 
     private sealed class Holder<T>
     {
