@@ -1,5 +1,5 @@
 using Carts.AppHost;
 
 IDistributedApplicationBuilder builder = DistributedApplication.CreateBuilder(args);
-builder.AddRaftSilos<Projects.Carts_Silo>("carts");
+builder.AddRaftSilos("carts", "../Silo/Carts.Silo.csproj");
 builder.Build().Run();
