@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 
@@ -9,10 +8,8 @@ namespace RaftOrleans.Grains;
 /// </summary>
 internal static class RuntimeNeeds
 {
-    /// <summary>Trimming removes the method with which JSON creates a collection of a group's control.</summary>
-    private static bool IsTrimmed => typeof(ImmutableSortedDictionary<,>).Assembly
-        .GetType("System.Collections.Immutable.ImmutableSortedDictionary")?.GetMember(nameof(ImmutableSortedDictionary.CreateRange))
-        is not [_, _, _, ..];
+    /// <summary>Trimming removes this class of .NET, which hardly any program uses. A typeof would keep it.</summary>
+    private static bool IsTrimmed => typeof(object).Assembly.GetType("System.Globalization.TaiwanLunisolarCalendar") is null;
 
     /// <exception cref="OrleansConfigurationException">The message names the property of the project.</exception>
     public static void RequireForSilo() => Require("silo", IsTrimmed);
