@@ -8,8 +8,9 @@ namespace RaftOrleans.Grains;
 /// </summary>
 internal static class RuntimeNeeds
 {
-    /// <summary>Trimming removes this class of .NET, which hardly any program uses. A typeof would keep it.</summary>
-    private static bool IsTrimmed => typeof(object).Assembly.GetType("System.Globalization.TaiwanLunisolarCalendar") is null;
+    /// <summary>Trimming removes this class of .NET, which hardly any program uses. It would keep one whose name is a constant.</summary>
+    private static bool IsTrimmed =>
+        typeof(object).Assembly.GetType(string.Join('.', "System.Globalization", "KoreanLunisolarCalendar")) is null;
 
     /// <exception cref="OrleansConfigurationException">The message names the property of the project.</exception>
     public static void RequireForSilo() => Require("silo", IsTrimmed);
