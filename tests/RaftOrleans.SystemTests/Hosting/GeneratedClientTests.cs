@@ -45,7 +45,7 @@ public sealed class GeneratedClientTests
 
     [ToolFact("kiota")]
     public Task A_client_of_Kiota_reads_the_status_and_writes_and_reads_values_of_every_kind() => CheckAsync(
-        ["env", "KIOTA_OFFLINE_ENABLED=true", "KIOTA_CLI_TELEMETRY_OPTOUT=true",
+        ["env", "DOTNET_ROLL_FORWARD=Major", "KIOTA_OFFLINE_ENABLED=true", "KIOTA_CLI_TELEMETRY_OPTOUT=true",
             "kiota", "generate", "--language", "CSharp", "--openapi", "api.json", "--output", "Client"],
         """<PackageReference Include="Microsoft.Kiota.Bundle" Version="2.1.2" />""",
         """
