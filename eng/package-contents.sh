@@ -26,7 +26,7 @@ foreign_files() {
   grep -rlaF wOF2 --include 'RaftOrleans.*.dll' --include raft.dll . || true
 }
 
-# is_credited <file>: whether the nearest notices above the file name it. The site adds a hash to a name, and turns .dll into .wasm.
+# is_credited <file>: whether the nearest notices above the file name it. The site adds a hash to most names, and turns .dll into .wasm.
 is_credited() {
   local folder=${1%/*} name=${1##*/}
   until [ -f "$folder/$notices" ]; do
@@ -34,7 +34,7 @@ is_credited() {
     folder=${folder%/*}
   done
   if [[ $1 == */_framework/* ]]; then name=${name%.*.*}.${name##*.}; fi
-  grep '^  Files: ' "$folder/$notices" | tr ' ' '\n' | grep -xF -e "$name" -e "${name/%.wasm/.dll}" >/dev/null
+  grep '^  Files: ' "$folder/$notices" | tr ' ' '\n' | grep -xF -e "${1##*/}" -e "$name" -e "${name/%.wasm/.dll}" >/dev/null
 }
 
 # faults: one line for each fault of the packages in this folder.
