@@ -4,17 +4,15 @@ using Orleans.Metadata;
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// Ends an activation that has migrated from a build whose state classes differ, so that the next one reads what is stored.
+/// Rejects what a grain carries from a build whose state classes differ, so that its new activation reads what is stored.
 /// </summary>
 /// <remarks>
 /// Orleans carries a state as an object. That lacks each member which one of the two builds lacks, and no read would tell.
+/// After a failed rehydration, Orleans activates the grain as usual. A deactivation would use up the forwards of waiting calls.
 /// </remarks>
 internal sealed class MigratedStates(DefaultFormat format) : IConfigureGrainContextProvider, IConfigureGrainContext
 {
     private const string Key = "raft.classes";
-
-    private static readonly DeactivationReason Reason = new(
-        DeactivationReasonCode.ApplicationRequested, "The classes of its state differ from those of the silo that it came from.");
 
     public bool TryGetConfigurator(
         GrainType grainType, GrainProperties properties, [NotNullWhen(true)] out IConfigureGrainContext? configurator)
@@ -50,8 +48,8 @@ internal sealed class MigratedStates(DefaultFormat format) : IConfigureGrainCont
             {
                 if (Type.GetType(name) is not { } type || format.Catalog.Of(type) is not ClassForm form || form.Hash != hash)
                 {
-                    grain.Deactivate(Reason);
-                    return;
+                    throw new InvalidOperationException(
+                        $"{grain.GrainId} reads its stored state, because the silo that it comes from has another version of {name}");
                 }
 
                 // The grain may migrate again before any state of its type is read here.

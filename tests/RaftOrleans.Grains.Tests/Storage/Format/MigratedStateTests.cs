@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Newtonsoft.Json.Serialization;
+using Orleans.Configuration;
 using Orleans.Core.Internal;
 using Orleans.Runtime.Placement;
 using Orleans.Serialization;
@@ -20,6 +21,8 @@ public sealed class MigratedStateTests
         int started = 0;
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(2, silo =>
         {
+            // A migration costs a waiting call one forward. Orleans allows two, and the call may have needed the other one.
+            silo.Configure<SiloMessagingOptions>(static options => options.MaxForwardCount = 1);
             bool isOther = differ && Interlocked.Increment(ref started) == 2;
             silo.AddRaftGrainStorageAsDefault().Services.PostConfigure<OrleansJsonSerializerOptions>(options =>
                 options.JsonSerializerSettings.ContractResolver =
@@ -32,8 +35,9 @@ public sealed class MigratedStateTests
 
         RequestContext.Set(IPlacementDirector.PlacementHintKey, second);
         await grain.Cast<IGrainManagementExtension>().MigrateOnIdle();
+        RequestContext.Clear();
 
-        Assert.Equal(cents, await grain.GetAsync());
+        Assert.Equal((cents, second), await grain.GetAsync());
     }
 }
 
@@ -42,7 +46,7 @@ public interface IWanderer : IGrainWithStringKey
     /// <summary>Stores the amount, and then adds one in memory.</summary>
     Task<SiloAddress> SaveAndChangeAsync(int cents);
 
-    Task<int> GetAsync();
+    Task<(int Cents, SiloAddress Silo)> GetAsync();
 }
 
 public sealed class Wanderer([PersistentState("savings")] IPersistentState<Savings> stored, ILocalSiloDetails silo) : Grain, IWanderer
@@ -55,5 +59,5 @@ public sealed class Wanderer([PersistentState("savings")] IPersistentState<Savin
         return silo.SiloAddress;
     }
 
-    public Task<int> GetAsync() => Task.FromResult(stored.State.Cents);
+    public Task<(int Cents, SiloAddress Silo)> GetAsync() => Task.FromResult((stored.State.Cents, silo.SiloAddress));
 }
