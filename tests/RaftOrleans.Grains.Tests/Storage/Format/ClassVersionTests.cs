@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Converters;
+using Newtonsoft.Json.Serialization;
 using Orleans.Transactions;
 using Orleans.Transactions.Abstractions;
 
@@ -125,6 +126,30 @@ public sealed class ClassVersionTests
         Assert.Matches("""has 'Name' and lacks 'Title'.*\[JsonProperty\("Name"\)\].*\[RemovedProperties\("Name"\)\]""", refusal.Message);
         Assert.Equal("tea", new Build(typeof(Declared)).Read<Declared.Line>(stored).Title);
         Assert.DoesNotContain("tea", removed.Change<Removed.Line>(stored, static line => line.Title = "hat"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Two_releases_add_one_member_and_remove_another_and_each_can_be_rolled_back()
+    {
+        (Build both, Build removed) = (new(typeof(Both)), new(typeof(Removed)));
+        string first = _first.Write(new First.Line { Name = "tea" });
+
+        string added = both.Change<Both.Line>(first, static line => line.Title = "hat");
+        string last = removed.Change<Removed.Line>(added, static line => line.Title += "s");
+
+        Assert.Equal("tea", _first.Read<First.Line>(added).Name);
+        Assert.Equal("hats", both.Read<Both.Line>(last).Title);
+        Assert.Throws<InvalidOperationException>(() => _first.Read<First.Line>(last));
+    }
+
+    [Fact]
+    public void A_renamed_class_is_read_only_where_the_binder_maps_its_old_name()
+    {
+        string stored = _first.Write<object>(new First.Price(5)).Replace("+Price", "+Cost", StringComparison.Ordinal);
+        Build mapping = new(typeof(First), static settings => settings.SerializationBinder = new CostAsPrice());
+
+        Assert.Throws<InvalidOperationException>(() => _first.Read<object>(stored));
+        Assert.Equal(new First.Price(5), mapping.Read<object>(stored));
     }
 
     [Fact]
@@ -275,6 +300,24 @@ public sealed class ClassVersionTests
         {
             [JsonProperty("Name")]
             public string? Title { get; set; }
+        }
+    }
+
+    private sealed class CostAsPrice : DefaultSerializationBinder
+    {
+        public override Type BindToType(string? assemblyName, string typeName) =>
+            base.BindToType(assemblyName, typeName.Replace("+Cost", "+Price", StringComparison.Ordinal));
+    }
+
+    private static class Both
+    {
+        public sealed class Line
+        {
+            public string? Name { get; set; }
+
+            public string? Title { get; set; }
+
+            public object? Owner { get; set; }
         }
     }
 
