@@ -47,16 +47,16 @@ internal sealed class ClassLayout
         FieldInfo[] unstored = [.. _fields.Where(field => !_stored.ContainsKey(field))];
         FieldInfo[] leftOut = Array.FindAll(unstored, IsLeftOut);
         IsAllStored = unstored.Length == 0 && !(IsTuple(type) && _fields.Length == 0);
-        Compared = [.. unstored.Except(leftOut).Where(field => IsVisible(field, levels))];
-        Caches = [.. unstored.Except(leftOut).Except(Compared)];
+        Hidden = [.. unstored.Except(leftOut).Where(field => !IsVisible(field))];
+        Compared = [.. unstored.Except(leftOut).Except(Hidden), .. FindData(levels)];
         Slots = WithOwnNames(members.Select(one => CreateSlot(one.Member, one.Json)).OfType<Slot>());
-        Getters = Caches.Length == 0 ? [] : Array.FindAll(_properties, MayShowCache);
+        Getters = Hidden.Length == 0 ? [] : Array.FindAll(_properties, MayShowCache);
 
         bool MayShowCache(PropertyInfo property) =>
             property is { GetMethod: { IsAbstract: false } getter, PropertyType: { IsByRefLike: false, IsByRef: false } }
             && IsCallable(getter) && !getter.IsDefined(typeof(CompilerGeneratedAttribute))
             && !IsLeftOut(property) && !Array.Exists(_fields, field => Shows(property, field))
-            && (Array.Exists(Caches, cache => MethodCode.Loads(getter, cache))
+            && (Array.Exists(Hidden, cache => MethodCode.Loads(getter, cache))
                 || !Array.Exists(leftOut, field => MethodCode.Loads(getter, field)));
     }
 
@@ -67,14 +67,15 @@ internal sealed class ClassLayout
 
     public FieldInfo[] Compared { get; }
 
-    public FieldInfo[] Caches { get; }
+    /// <summary>The private fields that are neither stored nor left out. Those that hold data are also compared.</summary>
+    public FieldInfo[] Hidden { get; }
 
     /// <summary>The computed properties that may show a cache.</summary>
     public PropertyInfo[] Getters { get; }
 
     /// <summary>The unstored fields that a getter reads and does not fill. An earlier getter may have returned them as they are.</summary>
     public IEnumerable<string> FindUnstoredBehind(string name) => Getters.Where(getter => Slot.Resemble(getter.Name, name))
-        .SelectMany(getter => Caches.Where(cache => MethodCode.Loads(getter.GetMethod, cache) && !MethodCode.Sets(getter.GetMethod, cache)))
+        .SelectMany(getter => Hidden.Where(cache => MethodCode.Loads(getter.GetMethod, cache) && !MethodCode.Sets(getter.GetMethod, cache)))
         .Select(NameOf);
 
     public static bool IsTuple(Type type) =>
@@ -83,6 +84,9 @@ internal sealed class ClassLayout
     /// <summary>Whether the class has a part whose fields belong to .NET.</summary>
     public static bool HasPlatformFields(Type type) =>
         !IsTuple(type) && LevelsOf(type).Any(static level => FormCatalog.IsPlatform(level) && level.GetFields(Own).Length > 0);
+
+    /// <summary>The explicit implementation of an interface is private and virtual.</summary>
+    public static bool IsCallable(MethodInfo method) => !method.IsPrivate || method.IsVirtual;
 
     private static IEnumerable<Type> LevelsOf(Type? type) => type is null ? [] : LevelsOf(type.BaseType).Prepend(type);
 
@@ -96,9 +100,6 @@ internal sealed class ClassLayout
     /// <summary>A tool that measures coverage adds code even to the getters that the compiler has written.</summary>
     private static bool Shows(PropertyInfo property, FieldInfo field) => MethodCode.OnlyReturns(property, field)
         || (property.GetMethod?.IsDefined(typeof(CompilerGeneratedAttribute)) == true && MethodCode.Loads(property.GetMethod, field));
-
-    /// <summary>The explicit implementation of an interface is private and virtual.</summary>
-    private static bool IsCallable(MethodInfo method) => !method.IsPrivate || method.IsVirtual;
 
     private static Type TypeOf(MemberInfo member) => (member as FieldInfo)?.FieldType ?? ((PropertyInfo)member).PropertyType;
 
@@ -180,31 +181,17 @@ internal sealed class ClassLayout
             || (isPublic && _contract?.Properties.Any(json => json.UnderlyingName == member.Name && !json.Ignored) == false);
     }
 
-    private bool IsVisible(FieldInfo field, Type[] levels)
+    private bool IsVisible(FieldInfo field)
     {
-        MethodInfo[] methods = [.. levels.SelectMany(static level => level.GetMethods(Own))];
         bool isTool = field is { IsPublic: false, IsInitOnly: true, FieldType.IsClass: true } && FormCatalog.IsPlatform(field.FieldType)
             && field.FieldType != typeof(object) && !field.FieldType.IsAssignableTo(typeof(IEnumerable));
-        return !(field.IsPrivate || isTool) || GettersOf(field).Any(static property => IsCallable(property.GetMethod!))
-            || (Array.Exists(methods, method => AnswersFrom(method, field)) && MayChange());
-
-        bool MayChange() => !field.FieldType.IsValueType
-            || Array.Exists(methods, method => MethodCode.Sets(method, field) || MethodCode.Refers(method, field));
+        return !(field.IsPrivate || isTool) || GettersOf(field).Any(static property => IsCallable(property.GetMethod!));
     }
 
-    /// <summary>Whether a method answers from this field alone, and does not fill it. A cache would need other data, or be filled.</summary>
-    private bool AnswersFrom(MethodInfo method, FieldInfo field)
+    private FieldInfo[] FindData(Type[] levels)
     {
-        Type type = Nullable.GetUnderlyingType(field.FieldType) ?? field.FieldType;
-        bool isQuery = IsCallable(method) && method.ReturnType != typeof(void)
-            && (!method.IsSpecialName || method.GetParameters().Length > 0)
-            && method.GetBaseDefinition().DeclaringType != typeof(object);
-        bool isData = type.IsValueType || type.IsAssignableTo(typeof(IEnumerable)) || method.ReturnType.IsAssignableFrom(type);
-        return isQuery && isData && MethodCode.Loads(method, field) && !MethodCode.Sets(method, field) && !MethodCode.Refers(method, field)
-            && !Array.Exists(_fields, other => other != field && !IsLock(other) && MethodCode.Loads(method, other))
-            && !MethodCode.Calls(method).Any(static called => called.Name is "set_Item" or "GetOrAdd" or "TryAdd" or "Add");
-
-        static bool IsLock(FieldInfo one) => one.IsInitOnly && (one.FieldType == typeof(object) || one.FieldType == typeof(Lock));
+        IEnumerable<MethodInfo> methods = levels.SelectMany(static level => level.GetMethods(Own));
+        return Hidden.Length == 0 ? [] : Array.FindAll(Hidden, new PrivateFields(methods, _fields, _stored.Keys).HoldsData);
     }
 
     /// <returns>Null for a member that only shows what others store.</returns>
@@ -232,7 +219,7 @@ internal sealed class ClassLayout
         }
 
         bool canGet = json?.Readable ?? property?.CanRead ?? false;
-        if (json?.Writable == true || (property is { CanWrite: true } && (IsMarked(property) || Array.Exists(Caches, IsSet))))
+        if (json?.Writable == true || (property is { CanWrite: true } && (IsMarked(property) || Array.Exists(Hidden, IsSet))))
         {
             return slot with { Get = canGet ? code.GetValue : null, Set = code.SetValue };
         }
@@ -243,7 +230,7 @@ internal sealed class ClassLayout
         }
 
         // Orleans' JSON fills the collection or the object that a getter returns.
-        return canGet && Array.Exists(Caches, cache => MethodCode.Loads(property?.GetMethod, cache)) && !place.Declared.IsValueType
+        return canGet && Array.Exists(Hidden, cache => MethodCode.Loads(property?.GetMethod, cache)) && !place.Declared.IsValueType
             ? slot with { Get = code.GetValue, IsWritten = owner => code.GetValue(owner) is { } value && CanBeFilled(value) }
             : null;
 

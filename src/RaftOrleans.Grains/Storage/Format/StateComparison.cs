@@ -148,7 +148,7 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
         bool mayEmpty = mayFill && form!.Contract.OnSerializingCallbacks.Count > 0;
         return Array.TrueForAll(layout.Slots, slot => slot.Get is null || (IsDuringRead && slot.Field is null) || HaveEqual(slot))
             && Array.TrueForAll(layout.Compared, field => AreEqual(TypeText.Of(field), field.GetValue(written), field.GetValue(read)))
-            && (IsDuringRead || Array.TrueForAll(layout.Caches, field => Equals(field.GetValue(written), field.GetValue(read)))
+            && (IsDuringRead || Array.TrueForAll(layout.Hidden, field => Equals(field.GetValue(written), field.GetValue(read)))
                 || Array.TrueForAll(layout.Getters, getter => ShowTheSame(getter, written, read)));
 
         bool HaveEqual(Slot slot)

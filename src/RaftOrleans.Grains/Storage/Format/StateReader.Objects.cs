@@ -214,7 +214,7 @@ internal sealed partial class StateReader
 
             // A copy in place of the view of an unstored field would never change again. The comparison refuses such a state.
             object? held = field.GetValue(instance);
-            bool mayShowCache = field.IsInitOnly && members.Form is { Layout.Caches.Length: > 0, Parameters: [] } && held is not null
+            bool mayShowCache = field.IsInitOnly && members.Form is { Layout.Hidden.Length: > 0, Parameters: [] } && held is not null
                 && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
             if (!mayShowCache && !IsLike(held, found.Value))
             {

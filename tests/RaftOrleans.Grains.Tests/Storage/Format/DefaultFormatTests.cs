@@ -329,9 +329,11 @@ public sealed class DefaultFormatTests
     {
         private int _calls;
 
+        public int Step { get; set; } = 1;
+
         public bool IsUsed => _calls > 0;
 
-        public void Count() => _calls++;
+        public void Count() => _calls += Step;
     }
 
     private sealed class Sieve

@@ -34,6 +34,14 @@ internal static class MethodCode
     public static IEnumerable<MemberInfo> Calls(MethodBase method) =>
         Operands(method, OpCodes.Call).Concat(Operands(method, OpCodes.Callvirt));
 
+    /// <summary>The fields and methods that a method names itself, each with its instruction. The method may be generic.</summary>
+    public static IEnumerable<(OpCode Code, MemberInfo Member)> Uses(MethodBase method) =>
+        from step in Decode(method)
+        where step.Code.OperandType is OperandType.InlineField or OperandType.InlineMethod
+        let member = Resolve(method, step.Operand, method.IsGenericMethod ? method.GetGenericArguments() : null)
+        where member is not null
+        select (step.Code, member);
+
     /// <summary>Whether the value that a constructor stores in a field may depend on its arguments. In doubt, it does.</summary>
     /// <remarks>An assignment runs from its <c>this</c> to its store. It is plain if it is in no branch, and loads no argument and no other member.</remarks>
     public static bool Computes(MethodBase constructor, FieldInfo field)
@@ -131,11 +139,11 @@ internal static class MethodCode
         return steps;
     }
 
-    private static MemberInfo? Resolve(MethodBase method, int token)
+    private static MemberInfo? Resolve(MethodBase method, int token, Type[]? methodArguments = null)
     {
         try
         {
-            return method.Module.ResolveMember(token, method.DeclaringType!.GenericTypeArguments, null);
+            return method.Module.ResolveMember(token, method.DeclaringType!.GetGenericArguments(), methodArguments);
         }
         catch (Exception failure) when (failure is ArgumentException or BadImageFormatException or IOException or TypeLoadException)
         {

@@ -1,0 +1,232 @@
+namespace RaftOrleans.Grains.Tests.StateFormats;
+
+/// <summary>Each class has one private field without an attribute. It is a cache, or the write fails once it has changed.</summary>
+public sealed class PrivateFieldTests
+{
+    private readonly Build _build = new(typeof(PrivateFieldTests));
+
+    [Fact]
+    public void Data_behind_an_iterator_a_lambda_or_an_async_method_fails_the_write()
+    {
+        Refuses<Iterated<int>>("_items", static state => state.Add(1));
+        Refuses<Filtered>("_items", static state => state.Add(1));
+        Refuses<Awaited>("_items", static state => state.Add(1));
+        Refuses<Copied>("_items", static state => state.Add(1));
+    }
+
+    [Fact]
+    public void Data_that_a_method_changes_without_any_stored_member_fails_the_write()
+    {
+        Refuses<Blocking>("_blocked", static state => state.Block("eve"));
+        Refuses<Freezing>("_isFrozen", static state => state.Freeze());
+        Refuses<Numbering>("_last", static state => state.Next());
+    }
+
+    [Fact]
+    public void A_cache_that_is_filled_again_keeps_working()
+    {
+        Assert.Equal(3, Copy<Invalidated>(static state => state.Sum()).Sum());
+        Assert.Equal(3, Copy<Flagged>(static state => state.Sum()).Sum());
+        Assert.Equal(4, Copy<Remembering>(static state => state.Square(2)).Square(2));
+        Assert.True(Copy<Warmed>(static state => state.Warm()).Has(2));
+        Assert.Equal(7, Copy<WrittenThrough>(static state => state.Add(7)).Last());
+    }
+
+    [Fact]
+    public void Data_that_a_getter_or_a_setter_of_another_name_brings_back_is_stored()
+    {
+        Assert.Equal([1], Copy<Listed>(static state => state.Add(1)).Numbers);
+        Assert.Equal("1", Copy<Converted>(static state => state.Raise()).Text);
+    }
+
+    [Fact]
+    public void A_service_that_a_grain_attaches_is_no_data()
+    {
+        Assert.Null(Copy<Attached>(static state => state.Attach(TimeProvider.System)).Age());
+    }
+
+    private T Copy<T>(Action<T> use)
+        where T : new()
+    {
+        T state = new();
+        use(state);
+        return _build.Copy(state);
+    }
+
+    private void Refuses<T>(string field, Action<T> change)
+        where T : new()
+    {
+        Assert.NotNull(Copy<T>(static _ => { }));
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => Copy(change));
+        Assert.StartsWith($"its member '{field}", refusal.Message, StringComparison.Ordinal);
+    }
+
+    private class Counted
+    {
+        public int Count { get; set; }
+    }
+
+    private class Priced
+    {
+        public List<int> Prices { get; init; } = [1, 2];
+    }
+
+    private sealed class Iterated<T> : Counted
+    {
+        private readonly List<T> _items = [];
+
+        public void Add(T item) => _items.Insert(Count++, item);
+
+        public IEnumerable<T> All()
+        {
+            foreach (T item in _items)
+            {
+                yield return item;
+            }
+        }
+    }
+
+    private sealed class Filtered : Counted
+    {
+        private readonly List<int> _items = [];
+
+        public void Add(int item) => _items.Insert(Count++, item);
+
+        public IEnumerable<T> Known<T>(T[] asked, Func<T, int> number) => asked.Where(one => _items.Contains(number(one)));
+    }
+
+    private sealed class Awaited : Counted
+    {
+        private readonly List<int> _items = [];
+
+        public void Add(int item) => _items.Insert(Count++, item);
+
+        public async Task<bool> HasAsync(Task<int> item) => _items.Contains(await item);
+    }
+
+    private sealed class Copied : Counted
+    {
+        private readonly List<int> _items = [];
+
+        public void Add(int item) => _items.Insert(Count++, item);
+
+        public List<int> With(int item)
+        {
+            List<int> copy = [.. _items];
+            copy.Add(item);
+            return copy;
+        }
+    }
+
+    private sealed class Blocking : Counted
+    {
+        private readonly HashSet<string> _blocked = [];
+
+        public void Block(string name) => _blocked.Add(name);
+
+        public bool MayBuy(string name) => Count > 0 && !_blocked.Contains(name);
+    }
+
+    private sealed class Freezing : Counted
+    {
+        private bool _isFrozen;
+
+        public void Freeze() => _isFrozen = true;
+
+        public void Add() => Count += _isFrozen ? 0 : 1;
+    }
+
+    private sealed class Numbering
+    {
+        private long _last;
+
+        public long Next() => ++_last;
+    }
+
+    private sealed class Invalidated : Priced
+    {
+        private int? _sum;
+
+        public void Forget() => _sum = null;
+
+        public int Sum() => _sum ??= Prices.Sum();
+    }
+
+    private sealed class Flagged : Priced
+    {
+        private bool _isStale = true;
+        private int _sum;
+
+        public void Forget() => _isStale = true;
+
+        public int Sum()
+        {
+            if (_isStale)
+            {
+                (_sum, _isStale) = (Prices.Sum(), false);
+            }
+
+            return _sum;
+        }
+    }
+
+    private sealed class Remembering
+    {
+        private readonly Dictionary<int, int> _squares = [];
+
+        public void Suggest(int number) => _squares[number] = number * number;
+
+        public int Square(int number) => _squares.TryGetValue(number, out int known) ? known : _squares[number] = number * number;
+    }
+
+    private sealed class Warmed : Priced
+    {
+        private HashSet<int>? _index;
+
+        public void Warm() => _index = [.. Prices];
+
+        public void Forget() => _index = null;
+
+        public bool Has(int price) => _index?.Contains(price) ?? Prices.Contains(price);
+    }
+
+    private sealed class WrittenThrough : Priced
+    {
+        private int? _last;
+
+        public void Add(int price)
+        {
+            Prices.Add(price);
+            _last = price;
+        }
+
+        public int Last() => _last ?? Prices[^1];
+    }
+
+    private sealed class Listed
+    {
+        private List<int>? _all;
+
+        public List<int> Numbers => _all ??= [];
+
+        public void Add(int number) => (_all ??= []).Add(number);
+    }
+
+    private sealed class Converted
+    {
+        private char _digit = '0';
+
+        public string Text { get => _digit.ToString(); private set => _digit = value[0]; }
+
+        public void Raise() => _digit++;
+    }
+
+    private sealed class Attached : Counted
+    {
+        private TimeProvider? _clock;
+
+        public void Attach(TimeProvider clock) => _clock = clock;
+
+        public long? Age() => _clock?.GetTimestamp() - Count;
+    }
+}
