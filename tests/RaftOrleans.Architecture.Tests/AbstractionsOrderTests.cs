@@ -10,7 +10,6 @@ public class AbstractionsOrderTests
     private static readonly string[] Order =
     [
         .. In("Core", "Text", "Threading", "Events", "Groups", "Telemetry", "Client", "Links", "StateMachines", "Hosting", "Lifecycle"),
-        "Compatibility",
         .. In("Library", "Values", "Identity", "Versions", "Cluster", "Quotas", "Typed", "Locks", "Backup", "Control", "Leases"),
         "Library/Founders",
         "Laboratory",
@@ -23,9 +22,8 @@ public class AbstractionsOrderTests
         ("Core/Client uses Library/Typed: IRaftGroup", SameName),
         ("Core/Events uses Laboratory: ActionJournal, ClockFaults, DiskFaults", "a group's feed also reports and records faults"),
         (
-            "Core/Groups uses Compatibility: ForeignSession, ILab, ILabGroup, LabGroupMock, LabGroupRequests, LabGroupSessions",
-            Released),
-        ("Core/Groups uses Core/Client: ClientOptions, GroupClient, IClientGroup, RaftException", "a group's session is a client"),
+            "Core/Groups uses Core/Client: ClientOptions, GroupClient, IClientGroup, OutcomeUnknownException, RaftException",
+            "a group's session is a client"),
         (
             "Core/Groups uses Laboratory: BrokenRule, ClockFaults, DiskFaults, ILab, ILabGroup, LinkFaults, LinkStatus, NetworkStatus",
             "the public status and specification of a group have fields for faults and planted bugs"),
@@ -33,7 +31,6 @@ public class AbstractionsOrderTests
         ("Core/Hosting uses Laboratory: HostDuties, LocalClock", "a planted bug and a wrong clock act inside the host"),
         ("Core/Lifecycle uses Library/Backup: RestoreMark", "a node starts from a restore that its group's record names"),
         ("Core/Lifecycle uses Library/Control: GroupControl", "a node asks for its replacement at the control's interval"),
-        ("Core/StateMachines uses Compatibility: ILab, ILabGroup", Released),
         ("Core/StateMachines uses Laboratory: ILab, ILabGroup", Released),
         ("Core/StateMachines uses Library/Typed: IRaftGroup", SameName),
         ("Core/Text uses Core/Groups: LabException, LabFailure", "the errors of options are thrown as one exception"),
@@ -55,10 +52,9 @@ public class AbstractionsOrderTests
     [Fact]
     public void The_compiled_code_has_no_other_reference_to_a_later_folder()
     {
-        // Compatibility holds parts of types from all other folders.
         string[] found =
         [
-            .. Abstractions.UpwardReferences(Order).Where(one => one.Lower != "Compatibility")
+            .. Abstractions.UpwardReferences(Order)
                 .GroupBy(one => $"{one.Lower} uses {one.Upper}", one => one.Used)
                 .Select(pair => $"{pair.Key}: {string.Join(", ", pair.Distinct().Order(StringComparer.Ordinal))}"),
         ];

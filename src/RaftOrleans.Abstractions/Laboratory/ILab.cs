@@ -2,7 +2,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>A world with Raft groups in it, as a person sees it: console, REST API, dashboard and scenarios know nothing else.</summary>
 /// <remarks>All methods are thread-safe. Every failure that a user can cause or understand is a <see cref="LabException"/>.</remarks>
-public partial interface ILab : IRaftGroups, IAsyncDisposable
+public interface ILab : IRaftGroups, IAsyncDisposable
 {
     /// <summary>The kind of this world and its abilities.</summary>
     LabCapabilities Capabilities { get; }

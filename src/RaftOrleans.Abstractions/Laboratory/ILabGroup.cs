@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab;
 /// A group in a laboratory: it adds faults of processes, network, disks and clocks, and hand-made messages. See <see cref="ILab"/> for
 /// threads and failures.
 /// </summary>
-public partial interface ILabGroup : IRaftGroup
+public interface ILabGroup : IRaftGroup
 {
     /// <summary>The first violation of each safety property, found by a judge who sees all nodes and disks after every step.</summary>
     /// <exception cref="LabException"><see cref="LabFailure.Unsupported"/> in a world without such a judge.</exception>

@@ -18,7 +18,7 @@ public static class ExitCode
 }
 
 /// <summary>Ends a command: one line that says what is wrong, perhaps one that says what to do, and the exit code.</summary>
-public partial class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
+public class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
     : Exception(message, inner), IDiagnosed
 {
     public int ExitCode => exitCode;

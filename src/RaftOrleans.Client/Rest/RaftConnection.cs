@@ -175,12 +175,9 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         + (choice.MinIndex == 0 ? "" : $"&min_index={choice.MinIndex}")
         + (node is null ? "" : $"&node={Uri.EscapeDataString(node)}");
 
-    /// <summary>All that a connection without a gateway has to release.</summary>
-    public void CloseHttp() => _http.Dispose();
-
     public async ValueTask DisposeAsync()
     {
-        CloseHttp();
+        _http.Dispose();
         if (_gateway is not null)
         {
             await _gateway.DisposeAsync();
@@ -220,7 +217,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
     }
 
     /// <summary>Sends a request as it is.</summary>
-    public async Task<Answer<T>> SendAsync<T>(HttpRequestMessage request, TimeSpan within, CancellationToken cancellation)
+    private async Task<Answer<T>> SendAsync<T>(HttpRequestMessage request, TimeSpan within, CancellationToken cancellation)
     {
         bool changes = request.Method != HttpMethod.Get;
         using CancellationTokenSource limit = new(within + Grace, _time);

@@ -126,7 +126,7 @@ public sealed class AppendEntriesReply(NodeId from, NodeId to, long term, bool i
 }
 
 /// <summary>A piece of a snapshot for a follower that needs entries which the leader no longer has (paper, section 7, figure 13).</summary>
-public sealed partial class InstallSnapshot(
+public sealed class InstallSnapshot(
     NodeId from,
     NodeId to,
     long term,
@@ -176,7 +176,7 @@ public sealed partial class InstallSnapshot(
 }
 
 /// <summary>The reply to <see cref="InstallSnapshot"/>.</summary>
-public sealed partial class InstallSnapshotReply(
+public sealed class InstallSnapshotReply(
     NodeId from, NodeId to, long term, LogPosition last, long received, bool isInstalled, long round)
     : Message(from, to, term)
 {

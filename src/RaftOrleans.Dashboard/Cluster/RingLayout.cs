@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// The places of nodes on a ring, clockwise from the top. The nodes of a side stand together, with a gap to the next side, which makes a
 /// partition visible.
 /// </summary>
-public sealed partial class RingLayout
+public sealed class RingLayout
 {
     public const double Size = 640;
 

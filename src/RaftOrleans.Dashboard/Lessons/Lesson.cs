@@ -241,7 +241,7 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
 }
 
 /// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>
-public static partial class LessonPace
+public static class LessonPace
 {
     private const double Slowest = 0.001;
 

@@ -10,9 +10,8 @@ namespace RaftOrleans.Web.Dashboard;
 /// A link never touches the world of the host, which others may be using: it opens a copy. Only a page that showed the host's world at that
 /// moment returns to it after a reload. The browser remembers this, and not the address, because others may open that too.
 /// </remarks>
-/// <param name="script">The browser; without one, every page returns to the host's world if that is at the moment of its link.</param>
-public sealed partial class RunVisit(
-    DashboardState state, RunOpener opener, SavedRuns runs, ILab host, GroupWatches watches, GroupActivities activities, TimeProvider time, IJSRuntime? script)
+public sealed class RunVisit(
+    DashboardState state, RunOpener opener, SavedRuns runs, ILab host, GroupWatches watches, GroupActivities activities, TimeProvider time, IJSRuntime script)
     : IAsyncDisposable
 {
     /// <summary>Key in the browser's storage for one tab: the run in its address, if that is the host's world.</summary>
@@ -243,7 +242,7 @@ public sealed partial class RunVisit(
     {
         try
         {
-            return script is null || await script.InvokeAsync<string?>("sessionStorage.getItem", OwnRun) == run;
+            return await script.InvokeAsync<string?>("sessionStorage.getItem", OwnRun) == run;
         }
         catch (JSException)
         {
@@ -256,7 +255,7 @@ public sealed partial class RunVisit(
     {
         try
         {
-            await (script?.InvokeVoidAsync("sessionStorage.setItem", OwnRun, run) ?? ValueTask.CompletedTask);
+            await script.InvokeVoidAsync("sessionStorage.setItem", OwnRun, run);
         }
         catch (Exception failure) when (failure is JSException or JSDisconnectedException or OperationCanceledException)
         {

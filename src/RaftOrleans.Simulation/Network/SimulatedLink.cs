@@ -40,18 +40,6 @@ public sealed class SimulatedLink
         set => Change(Status with { Faults = value });
     }
 
-    /// <summary>Its faults; use <see cref="Faults"/>.</summary>
-    [Obsolete("Use Faults.")]
-    public LinkDisturbance Disturbance
-    {
-        get => new(Faults.Drop, Faults.Duplicate, Faults.Reorder, Faults.Delay, Faults.Jitter)
-        {
-            ReorderBy = Faults.ReorderBy,
-            Distribution = Faults.Distribution,
-        };
-        set => Faults = value.Faults;
-    }
-
     /// <summary>
     /// Gives each message's latency, or null to lose it, instead of the world's latency and <see cref="Faults"/>. Such messages keep no
     /// order. It must draw from its own random stream.
@@ -220,27 +208,4 @@ public sealed class SimulatedLink
     }
 
     private TimeSpan StatedLatency(Message message) => Uplink?.Send(message, _world.Now, Random) ?? TimeSpan.Zero;
-}
-
-/// <summary>The faults of a link under their former name.</summary>
-[Obsolete("Use LinkFaults and SimulatedLink.Faults.")]
-public sealed record LinkDisturbance(
-    double Drop = 0, double Duplicate = 0, double Reorder = 0, TimeSpan Delay = default, TimeSpan Jitter = default)
-{
-    /// <summary>A link that does nothing to its messages.</summary>
-    public static LinkDisturbance None { get; } = new();
-
-    /// <summary>Whether it does nothing to its messages.</summary>
-    public bool IsNone => Faults.IsNone;
-
-    /// <summary>Longest time by which a message is held back; default 50 ms.</summary>
-    public TimeSpan ReorderBy { get; init; } = LinkFaults.None.ReorderBy;
-
-    /// <summary>How the random time is spread.</summary>
-    public LatencyDistribution Distribution { get; init; }
-
-    internal LinkFaults Faults => new(Drop, Duplicate, Reorder, Delay, Jitter, Distribution) { ReorderBy = ReorderBy };
-
-    /// <summary>The faults in words; see <see cref="LinkFaults.Describe"/>.</summary>
-    public string Describe() => Faults.Describe();
 }

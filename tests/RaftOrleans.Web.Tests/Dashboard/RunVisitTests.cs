@@ -27,23 +27,6 @@ public sealed class RunVisitTests
         Assert.Equal(isLoadedAgain, browser.ServiceProvider.GetRequiredService<DashboardState>().Lab == host);
     }
 
-    [Fact]
-    [Obsolete("The subject is obsolete.")]
-    public async Task A_visit_without_a_browser_returns_to_the_hosts_world()
-    {
-        await using SimulatedLab host = SimulatedLab.Start();
-        await using ServiceProvider services = await OpenLinkAsync(host, isLoadedAgain: false);
-        await using AsyncServiceScope browser = services.CreateAsyncScope();
-        await using RunVisit visit = new(
-            Get<DashboardState>(), Get<RunOpener>(), Get<SavedRuns>(), host, Get<GroupWatches>(), Get<GroupActivities>(), TimeProvider.System);
-        await visit.FollowAsync();
-
-        Assert.Null(visit.Problem);
-        Assert.Null(visit.World);
-
-        T Get<T>() where T : notnull => browser.ServiceProvider.GetRequiredService<T>();
-    }
-
     /// <summary>The services of a page whose address names the present moment of the host's world.</summary>
     private static async Task<ServiceProvider> OpenLinkAsync(SimulatedLab host, bool isLoadedAgain)
     {

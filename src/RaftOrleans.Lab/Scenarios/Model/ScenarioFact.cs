@@ -187,7 +187,7 @@ public abstract partial record ScenarioFact
     }
 
     /// <summary>A safety property was violated: what follows where a rule is broken.</summary>
-    public sealed partial record IsViolated(SafetyProperty Property) : ScenarioFact
+    public sealed record IsViolated(SafetyProperty Property) : ScenarioFact
     {
         public override string Statement => $"{Property} is violated";
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Requests that only a leader can serve; a failure is a <see cref="LabException"/> with its reason.</summary>
-public static partial class LabGroupRequests
+public static class LabGroupRequests
 {
     /// <summary>Changes who belongs to the group; see <see cref="MembershipRequest"/>.</summary>
     /// <param name="within">How long to wait, or null for the lab's default.</param>

@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 /// The groups of a cluster retry by themselves. For others, such as those behind the REST API, attempts take a growing share of the time, and no
 /// clock is read.
 /// </remarks>
-public static partial class LabGroupSessions
+public static class LabGroupSessions
 {
     /// <summary>The default time for a request, in the world's time.</summary>
     public static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
