@@ -85,10 +85,10 @@ public static class RaftApiExtensions
         BenchRoutes.Map(new ApiRoutes(routes, "Measurements" + of));
 
         RouteGroupBuilder node = routes.MapGroup("nodes/{node}");
-        NodeRoutes.Map(new ApiRoutes(node, "One node" + of), Hidden(node));
+        NodeRoutes.Map(new ApiRoutes(node, "One node" + of));
 
         // A node has /api/status on its own port, so clients may also append that to /api/nodes/n1.
-        NodeRoutes.Map(Hidden(node.MapGroup("api")), Hidden(node.MapGroup("api")));
+        NodeRoutes.Map(Hidden(node.MapGroup("api")));
     }
 
     private static ApiRoutes Hidden(IEndpointRouteBuilder routes) => new(routes, "", isDescribed: false);

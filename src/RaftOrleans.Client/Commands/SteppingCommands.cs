@@ -30,10 +30,8 @@ internal sealed class SteppingCommands : ICommandGroup
         yield return scope.Handle(
             new Command("drop", "Drop a message in flight") { _event },
             (run, token) => StepAsync(run, "drop", new PendingRequest(run.Get(_event)), "dropped ", token));
-        Command delay = new("delay", "Delay a message, so that others overtake it") { _event, _by };
-        delay.Aliases.Add("hold");
         yield return scope.Handle(
-            delay,
+            new Command("delay", "Delay a message, so that others overtake it") { _event, _by },
             (run, token) => StepAsync(run, "hold", new HoldRequest(run.Get(_event), By(run).TotalMilliseconds), "delayed, now ", token));
         yield return scope.Handle(
             new Command("duplicate", "Duplicate a message in flight") { _event },

@@ -132,10 +132,10 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
             case ["drop", .. { Length: > 0 } ids]:
                 Each(ids, id => new WorldCommand.Drop(GroupOf(id), id));
                 break;
-            case ["delay" or "hold", var id]:
+            case ["delay", var id]:
                 Each([id], each => new WorldCommand.Hold(GroupOf(each), each, IWorldStepping.LongestHold));
                 break;
-            case ["delay" or "hold", var id, var by]:
+            case ["delay", var id, var by]:
                 Each([id], each => new WorldCommand.Hold(GroupOf(each), each, HoldTime(by)));
                 break;
             case ["duplicate", .. { Length: > 0 } ids]:

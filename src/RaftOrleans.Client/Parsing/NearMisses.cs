@@ -28,6 +28,7 @@ internal static class NearMisses
         ["lesson"] = "scenario run <name> --step",
         ["stop-time"] = "pause-world",
         ["freeze"] = "pause-world",
+        ["hold"] = "pause-world' or 'delay <event>",
         ["continue"] = "resume-world",
         ["next"] = "step",
         ["leader"] = "status",
@@ -56,7 +57,6 @@ internal static class NearMisses
     private static readonly Dictionary<string, string> WithoutArgument = new(StringComparer.Ordinal)
     {
         ["pause"] = "to stop the time of the whole group, use `raft pause-world`",
-        ["delay"] = "to stop the time of the whole group, use `raft pause-world`",
         ["resume"] = "to let a held group run again, use `raft resume-world`",
     };
 

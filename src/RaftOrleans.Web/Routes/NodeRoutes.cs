@@ -7,8 +7,7 @@ namespace RaftOrleans.Web;
 internal static class NodeRoutes
 {
     /// <summary>Adds the routes.</summary>
-    /// <param name="aliases">Where second spellings go.</param>
-    public static void Map(ApiRoutes routes, ApiRoutes aliases)
+    public static void Map(ApiRoutes routes)
     {
         routes.Get("health", "Whether the node runs", HealthAsync).Answers<NodeHealthAnswer>().Fails(Failures);
         routes.Get("status", "The status of the node", StatusAsync).Answers<NodeStatusAnswer>().Fails(Failures);
@@ -29,7 +28,7 @@ internal static class NodeRoutes
         StateMachineRoutes.DescribeAsk(
             routes.Get("ask", "Queries the node's own state machine, as text", StateMachineRoutes.AskAsync),
             "stale (default), session, bounded, lease or linearizable.");
-        RawMessageRoutes.Map(routes, aliases);
+        RawMessageRoutes.Map(routes);
     }
 
     private static readonly int[] Failures = [StatusCodes.Status404NotFound, StatusCodes.Status503ServiceUnavailable];

@@ -11,16 +11,13 @@ internal static class RawMessageRoutes
     private const string AppendSummary = "Sends the node an AppendEntries and returns its reply";
 
     /// <summary>Adds the routes.</summary>
-    /// <param name="aliases">Where second spellings go.</param>
-    public static void Map(ApiRoutes routes, ApiRoutes aliases)
+    public static void Map(ApiRoutes routes)
     {
         routes.Post("vote", VoteSummary, VoteAsync).Takes<VoteRequest>().Answers<VoteAnswer>().Fails(404, 503, 504);
         routes.Post("append_entries", AppendSummary, AppendAsync)
             .Takes<AppendEntriesRequest>()
             .Answers<AppendEntriesAnswer>()
             .Fails(404, 503, 504);
-        aliases.Post("raft/request_vote", VoteSummary, VoteAsync).Takes<VoteRequest>();
-        aliases.Post("raft/append_entries", AppendSummary, AppendAsync).Takes<AppendEntriesRequest>();
     }
 
     private static async Task<IResult> VoteAsync(ApiCall call)

@@ -33,7 +33,7 @@ public sealed class SteppingCommandTests : IDisposable
     [Theory]
     [InlineData("/api/world/deliver", """{"event":12}""", "delivered 12: TimeoutNow n1->n2 term 3; the world is paused", "deliver", "12")]
     [InlineData("/api/world/drop", """{"event":12}""", "dropped 12: TimeoutNow", "drop", "12")]
-    [InlineData("/api/world/hold", """{"event":12,"by_ms":1500}""", "delayed, now 12: TimeoutNow", "hold", "12", "--by", "1.5s")]
+    [InlineData("/api/world/hold", """{"event":12,"by_ms":1500}""", "delayed, now 12: TimeoutNow", "delay", "12", "--by", "1.5s")]
     [InlineData("/api/world/hold", """{"event":12,"by_ms":3600000}""", "delayed, now 12: TimeoutNow", "delay", "12")]
     [InlineData("/api/world/duplicate", """{"event":12}""", "duplicated as 12: TimeoutNow", "duplicate", "12")]
     [InlineData("/api/world/fire", """{"node":"n2","group":"default"}""", "the clock of n2 has jumped to its deadline", "fire", "n2")]
@@ -148,13 +148,13 @@ public sealed class SteppingCommandTests : IDisposable
         JsonElement message = Messages(await Raft.RunAsync(Nobody, open))[0];
         string id = message.GetProperty("id").GetRawText();
 
-        JsonElement[] twice = Messages(await Raft.RunAsync(Nobody, [.. open, "--do", $"duplicate {id}", "--do", $"hold {id} 2s"]));
+        JsonElement[] twice = Messages(await Raft.RunAsync(Nobody, [.. open, "--do", $"duplicate {id}", "--do", $"delay {id} 2s"]));
 
         Assert.Equal(
             [message.GetProperty("at_ms").GetDouble(), message.GetProperty("at_ms").GetDouble() + 2000],
             twice.Where(one => one.GetProperty("what").GetString() == message.GetProperty("what").GetString())
                 .Select(one => one.GetProperty("at_ms").GetDouble()));
-        (await Raft.RunAsync(Nobody, [.. open, "--do", $"hold {id} soon"])).EndsWith(2).Says("the time is 'soon'");
+        (await Raft.RunAsync(Nobody, [.. open, "--do", $"delay {id} soon"])).EndsWith(2).Says("the time is 'soon'");
 
         static JsonElement[] Messages(Raft run) =>
             [.. run.Succeeds().Json.GetProperty("pending").EnumerateArray().Where(one => one.GetProperty("kind").GetString() == "message")];
@@ -167,7 +167,7 @@ public sealed class SteppingCommandTests : IDisposable
     [InlineData(2, "this is not a text file", "record", "show", "raft.dll")]
     [InlineData(2, "--until is 'soon'", "open", "raft.dll", "--until", "soon")]
     [InlineData(2, "the time is 'soon'", "seek", "soon")]
-    [InlineData(2, "--by is '2h'", "hold", "12", "--by", "2h")]
+    [InlineData(2, "--by is '2h'", "delay", "12", "--by", "2h")]
     public async Task Wrong_input_is_refused(int exitCode, string reason, params string[] command) =>
         (await Raft.RunAsync(Nobody, [.. command.Select(word => word == "raft.dll" ? typeof(SteppingCommands).Assembly.Location : word)]))
             .EndsWith(exitCode).Says(reason);

@@ -13,7 +13,6 @@ public sealed class RawMessagesTests : ApiTest
     [Theory]
     [InlineData("/api/nodes/n2/vote")]
     [InlineData("/api/groups/default/nodes/n2/vote")]
-    [InlineData("/api/nodes/n2/raft/request_vote")]
     public async Task A_vote_is_asked_for_in_the_papers_fields(string path)
     {
         Answer(new RequestVoteReply(N2, NodeId.Outside(1), 8, isPreVote: false, isGranted: true));
@@ -32,21 +31,15 @@ public sealed class RawMessagesTests : ApiTest
     public async Task On_the_nodes_own_port_votes_and_entries_go_to_that_node()
     {
         Answer(new RequestVoteReply(N2, NodeId.Outside(1), 8, isPreVote: true, isGranted: false));
-        foreach (string path in (string[])["/api/vote", "/raft/request_vote"])
-        {
-            HttpResponseMessage response = await Host.Client.PostAsync(
-                new Uri(Host.NodeAddress, path), ApiHost.Json("""{"term": 8, "candidate_id": 3, "pre_vote": true}"""));
-            Assert.False((await ApiHost.ReadAsync(response, HttpStatusCode.OK)).GetProperty("vote_granted").GetBoolean());
-            Assert.True(Assert.IsType<RequestVote>(_sent).IsPreVote);
-        }
+        HttpResponseMessage vote = await Host.Client.PostAsync(
+            new Uri(Host.NodeAddress, "/api/vote"), ApiHost.Json("""{"term": 8, "candidate_id": 3, "pre_vote": true}"""));
+        Assert.False((await ApiHost.ReadAsync(vote, HttpStatusCode.OK)).GetProperty("vote_granted").GetBoolean());
+        Assert.True(Assert.IsType<RequestVote>(_sent).IsPreVote);
 
         Answer(new AppendEntriesReply(N2, NodeId.Outside(1), 8, isSuccess: true, 0, default, 0));
-        foreach (string path in (string[])["/api/append_entries", "/raft/append_entries"])
-        {
-            HttpResponseMessage response = await Host.Client.PostAsync(
-                new Uri(Host.NodeAddress, path), ApiHost.Json("""{"term": 8, "leader_id": "n1", "entries": []}"""));
-            Assert.True((await ApiHost.ReadAsync(response, HttpStatusCode.OK)).GetProperty("success").GetBoolean());
-        }
+        HttpResponseMessage append = await Host.Client.PostAsync(
+            new Uri(Host.NodeAddress, "/api/append_entries"), ApiHost.Json("""{"term": 8, "leader_id": "n1", "entries": []}"""));
+        Assert.True((await ApiHost.ReadAsync(append, HttpStatusCode.OK)).GetProperty("success").GetBoolean());
     }
 
     [Fact]
