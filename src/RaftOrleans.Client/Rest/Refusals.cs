@@ -15,7 +15,7 @@ internal static class Refusals
     /// <param name="changes">Whether the request was to change something.</param>
     public static RequestException Of(string target, HttpResponseMessage response, string body, bool changes)
     {
-        Problem? problem = Read((int)response.StatusCode, body);
+        Problem? problem = Read(body);
         if (problem is null && (int)response.StatusCode is 404 or 405 or (>= 300 and < 400))
         {
             return NotRaft(target, response, null);
@@ -144,8 +144,8 @@ internal static class Refusals
 
     private static string Innermost(Exception error) => error.GetBaseException().Message.Split('\n', 2)[0].Trim();
 
-    /// <summary>Reads problem details (RFC 9457), or the older <c>{"error": ...}</c>; null where the body is neither.</summary>
-    private static Problem? Read(int status, string body)
+    /// <summary>Reads problem details (RFC 9457), or a proxy's <c>{"error": ...}</c>; null where the body is neither.</summary>
+    private static Problem? Read(string body)
     {
         JsonElement root;
         try
@@ -171,9 +171,8 @@ internal static class Refusals
         }
 
         // The reason of a newer host may be unknown here, and then the status decides.
-        (FailureCode code, string? node) = Member("reason") is { } reason
-            ? (Array.Find(Enum.GetValues<FailureCode>(), known => Names.Of(known) == reason), Member("node"))
-            : ReleasedText.ReasonOfProblem(status, line);
+        FailureCode code = Array.Find(Enum.GetValues<FailureCode>(), known => Names.Of(known) == Member("reason"));
+        string? node = Member("node");
         return new Problem(line)
         {
             Code = code,

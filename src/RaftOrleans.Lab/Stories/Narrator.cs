@@ -7,7 +7,7 @@ internal static class Narrator
     public static string Story(LabEvent line, Membership members, string? variant = null)
     {
         EventFacts facts = line.ReadFacts();
-        string sentence = facts.Story ?? (line.Kind, line.Name) switch
+        return facts.Story ?? (line.Kind, line.Name) switch
         {
             (LabEventKind.Network, "Cut") => $"The link {line.Details} is cut",
             (LabEventKind.Network, "Mended") => $"The link {line.Details} works again",
@@ -19,12 +19,11 @@ internal static class Narrator
             (LabEventKind.Network, "Partitioned") => "The network is split: "
                 + (facts.Sides is { } sides ? string.Join(" | ", sides.Select(side => Side(side, members, variant))) : line.Details),
             (LabEventKind.Group, "Deleted") => "The group was deleted",
-            (LabEventKind.Group, "Created") => $"The group begins with {facts.What ?? line.Details}",
+            (LabEventKind.Group, "Created") => $"The group begins with {line.Details}",
             (LabEventKind.Node, _) when facts.Reason is { } reason && Enum.IsDefined(reason.Code) => WithReason(line, facts, reason),
             (LabEventKind.Process, _) when facts.Place is not null => $"{facts.What} {facts.Place}{Restarts(facts.Restarts)}",
             _ => line.Details,
         };
-        return facts.IsNumbered ? NumberedNodes.InSentence(sentence) : sentence;
     }
 
     /// <summary>The reason of a step as a clause that names both nodes; empty where the step has none.</summary>

@@ -64,7 +64,7 @@ public sealed class BenchCommandTests
     public async Task Without_a_single_committed_write_it_fails()
     {
         await using StubServer server = await Canned.ServerAsync();
-        server.On("POST /api/set", StubAnswer.Problem(503, "no leader"));
+        server.On("POST /api/set", StubAnswer.Problem(503, "no leader", reason: "no_leader"));
 
         Raft run = (await Raft.RunAsync(server, "bench", "--over-http", "--callers", "2", "--seconds", "10ms"))
             .EndsWith(1).Says("no write was committed with 2 callers");

@@ -58,8 +58,8 @@ public sealed class SafeWriteTests
         int asked = 0;
         server.On("POST /api/append", _ => ++asked switch
         {
-            1 => StubAnswer.Problem(504, NoAnswer),
-            2 => StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"),
+            1 => StubAnswer.Problem(504, NoAnswer, reason: "command_unknown"),
+            2 => StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null", reason: "no_leader_in_time"),
             _ => StubAnswer.Json(Canned.Written),
         });
 
@@ -101,7 +101,7 @@ public sealed class SafeWriteTests
         server.On("POST /api/set", _ =>
         {
             clock.Pass(seconds: 30);
-            return StubAnswer.Problem(504, NoAnswer);
+            return StubAnswer.Problem(504, NoAnswer, reason: "command_unknown");
         });
 
         (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
@@ -114,7 +114,8 @@ public sealed class SafeWriteTests
     public async Task A_read_without_a_leader_suggests_a_stale_one()
     {
         await using StubServer server = await Canned.ServerAsync();
-        server.On("GET /api/get/x", _ => StubAnswer.Problem(503, "n3 knows no leader; use consistency=stale to read its own state"));
+        server.On("GET /api/get/x", _ => StubAnswer.Problem(
+            503, "n3 knows no leader; use consistency=stale to read its own state", reason: "no_leader_for_read"));
 
         (await Raft.RunAsync(server, "get", "x", "--node", "n3")).EndsWith(3).Says("--consistency stale");
     }
@@ -125,8 +126,8 @@ public sealed class SafeWriteTests
         await using StubServer server = await Canned.ServerAsync();
         int asked = 0;
         server.On("POST /api/set", _ => ++asked == 1
-            ? StubAnswer.Problem(504, NoAnswer)
-            : StubAnswer.Problem(410, TooEarly));
+            ? StubAnswer.Problem(504, NoAnswer, reason: "command_unknown")
+            : StubAnswer.Problem(410, TooEarly, reason: "id_expired"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
             .Says("may have been applied", "A retry failed too", TooEarly);
@@ -138,7 +139,8 @@ public sealed class SafeWriteTests
     public async Task A_write_that_was_certainly_not_applied_fails_at_once()
     {
         await using StubServer server = await Canned.ServerAsync();
-        server.On("POST /api/set", StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"));
+        server.On("POST /api/set", StubAnswer.Problem(
+            503, "group 'default' had no leader in time", "\"leader\":null", reason: "no_leader_in_time"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3).Says("had no leader in time");
 
@@ -152,7 +154,7 @@ public sealed class SafeWriteTests
         await using StubServer server = await ServerThatRefusesIdsAsync(() =>
         {
             clock.Pass(seconds: 30);
-            return StubAnswer.Problem(504, NoAnswer);
+            return StubAnswer.Problem(504, NoAnswer, reason: "command_unknown");
         });
 
         (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
@@ -170,7 +172,7 @@ public sealed class SafeWriteTests
     {
         int asked = 0;
         await using StubServer server = await ServerThatRefusesIdsAsync(() => ++asked == 1
-            ? StubAnswer.Problem(504, NoAnswer)
+            ? StubAnswer.Problem(504, NoAnswer, reason: "command_unknown")
             : StubAnswer.Problem(410, "this request did not apply the command, because session 17 is not known; open a new session"));
 
         Raft run = await Raft.RunAsync(server, "set", "x", "1");
@@ -184,7 +186,7 @@ public sealed class SafeWriteTests
     public async Task The_session_of_a_write_that_was_certainly_not_applied_is_closed()
     {
         await using StubServer server = await ServerThatRefusesIdsAsync(
-            static () => StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"));
+            static () => StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null", reason: "no_leader_in_time"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3).Says("had no leader in time");
 
@@ -195,7 +197,8 @@ public sealed class SafeWriteTests
     public async Task Without_a_session_nothing_was_written()
     {
         await using StubServer server = await ServerThatRefusesIdsAsync();
-        server.On("POST /api/sessions", StubAnswer.Problem(504, "there was no answer in time, so perhaps no session was opened"));
+        server.On("POST /api/sessions", StubAnswer.Problem(
+            504, "there was no answer in time, so perhaps no session was opened", reason: "change_unknown"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3)
             .Says("no session could be opened in time, so nothing was written");
@@ -207,7 +210,7 @@ public sealed class SafeWriteTests
     public async Task A_session_that_cannot_be_closed_does_no_harm()
     {
         await using StubServer server = await ServerThatRefusesIdsAsync();
-        server.On("DELETE /api/sessions/17", StubAnswer.Problem(503, "group 'default' had no leader in time"));
+        server.On("DELETE /api/sessions/17", StubAnswer.Problem(503, "group 'default' had no leader in time", reason: "no_leader_in_time"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).Succeeds();
     }
@@ -287,7 +290,7 @@ public sealed class SafeWriteTests
     private static async Task<StubServer> ServerThatRefusesIdsAsync(Func<StubAnswer>? inSession = null) => (await Canned.ServerAsync()).On(
         "POST /api/set",
         request => request.Body.Contains("\"id\"", StringComparison.Ordinal)
-            ? StubAnswer.Problem(410, TooEarly)
+            ? StubAnswer.Problem(410, TooEarly, reason: "id_expired")
             : inSession?.Invoke() ?? StubAnswer.Json(Canned.Written));
 
     private static string IdOf(StubRequest request) => request["id"].GetString()!;

@@ -95,7 +95,7 @@ public sealed class FailureTests
     public async Task Without_a_leader_it_ends_with_3(string command, string route)
     {
         await using StubServer server = await StubServer.StartAsync();
-        server.On(route, StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"))
+        server.On(route, StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null", reason: "no_leader_in_time"))
             .On("GET /api/status", StubAnswer.Json(Canned.Status));
 
         (await Raft.RunAsync(server, command.Split(' '))).EndsWith(3).Says("group 'default' had no leader in time", "raft status");
@@ -132,7 +132,8 @@ public sealed class FailureTests
     public async Task The_server_s_own_words_about_an_unknown_outcome_are_not_doubled()
     {
         await using StubServer server = await StubServer.StartAsync();
-        server.On("POST /api/set", StubAnswer.Problem(504, "the command may have been applied, may be applied later, or never"));
+        server.On("POST /api/set", StubAnswer.Problem(
+            504, "the command may have been applied, may be applied later, or never", reason: "command_unknown"));
 
         Raft run = (await Raft.RunAsync(server, "set", "x", "1", "--no-session")).EndsWith(1);
 
@@ -182,7 +183,8 @@ public sealed class FailureTests
     public async Task A_node_that_does_not_lead_names_the_leader()
     {
         await using StubServer server = await StubServer.StartAsync();
-        server.On("POST /api/nodes/n1/set", StubAnswer.Problem(400, "Not the leader: n1 does not lead", "\"leader\":\"n2\""));
+        server.On("POST /api/nodes/n1/set", StubAnswer.Problem(
+            400, "Not the leader: n1 does not lead", "\"leader\":\"n2\",\"node\":\"n1\"", reason: "not_leader"));
 
         (await Raft.RunAsync(server, "set", "x", "1", "--node", "n1"))
             .EndsWith(1).Says("n1 is not the leader", "ask n2, or leave --node out");
@@ -200,7 +202,7 @@ public sealed class FailureTests
     }
 
     [Fact]
-    public async Task The_older_form_of_errors_is_shown_too()
+    public async Task An_error_that_is_no_problem_document_is_shown_too()
     {
         await using StubServer server = await StubServer.StartAsync();
         server.On("POST /api/set", StubAnswer.Json("""{"error":"command is missing"}""", 400));

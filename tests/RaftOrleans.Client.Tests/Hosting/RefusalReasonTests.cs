@@ -7,7 +7,6 @@ public sealed class RefusalReasonTests
 {
     private const string Misleading = "Not the leader: no leader, so perhaps it may have been applied; use consistency=stale";
 
-    /// <summary>The last argument is what a host of 0.4.0 answers without a reason.</summary>
     [Theory]
     [InlineData(503, "other", RequestFailure.Unavailable, "node n2 of group 'leaderboard' has crashed; restart it first")]
     [InlineData(503, "of_a_later_release", RequestFailure.Unavailable, "node n2 of group 'leader' has crashed; restart it first")]
@@ -19,11 +18,11 @@ public sealed class RefusalReasonTests
     [InlineData(410, "id_expired", RequestFailure.SessionExpired, "id 1-2 is earlier than those that the group remembers")]
     [InlineData(504, "change_unknown", RequestFailure.Unknown, "there was no answer in time, so perhaps no session was opened")]
     [InlineData(504, "command_unknown", RequestFailure.Unknown, "the command got no answer in time, but it may have been applied")]
-    public void The_reason_decides_and_the_words_only_without_one(int status, string reason, RequestFailure expected, string released)
+    public void The_reason_decides_and_not_the_words(int status, string reason, RequestFailure expected, string detail)
     {
         RequestException[] refusals =
         [
-            Refuse(status, new { detail = released }),
+            Refuse(status, new { detail, reason }),
             Refuse(status, new { detail = "nein", reason }),
             Refuse(status, new { detail = Misleading, reason }),
         ];

@@ -133,17 +133,18 @@ internal sealed class FakeGroup
     {
         if (via is null || !Node(via).Alive)
         {
-            return StubAnswer.Problem(503, "there is no leader", "\"leader\":null");
+            return StubAnswer.Problem(503, "there is no leader", "\"leader\":null", reason: "no_leader");
         }
 
         if (via != _leader && HasMajority(via))
         {
-            return StubAnswer.Problem(400, $"Not the leader: {via} does not lead", $"\"leader\":\"{_leader}\"");
+            return StubAnswer.Problem(
+                400, $"Not the leader: {via} does not lead", $"\"leader\":\"{_leader}\",\"node\":\"{via}\"", reason: "not_leader");
         }
 
         if (!HasMajority(via) && !AcknowledgesInMinority)
         {
-            return StubAnswer.Problem(504, "no answer in time: the command may have been applied");
+            return StubAnswer.Problem(504, "no answer in time: the command may have been applied", reason: "command_unknown");
         }
 
         string key = request["key"].GetString()!;

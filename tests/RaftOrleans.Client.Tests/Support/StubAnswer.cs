@@ -12,9 +12,9 @@ internal sealed record StubAnswer(int Status, string Body, string ContentType = 
     public static StubAnswer Of(object document, int status = 200) => new(status, JsonSerializer.Serialize(document));
 
     /// <summary>Problem details.</summary>
-    public static StubAnswer Problem(int status, string detail, string? more = null)
+    public static StubAnswer Problem(int status, string detail, string? more = null, string reason = "other")
     {
-        string text = JsonSerializer.Serialize(detail) + (more is null ? "" : "," + more);
+        string text = JsonSerializer.Serialize(detail) + $",\"reason\":\"{reason}\"" + (more is null ? "" : "," + more);
         return new StubAnswer(
             status, $$"""{"type":"about:blank","title":"Problem","status":{{status}},"detail":{{text}}}""", "application/problem+json");
     }

@@ -32,31 +32,10 @@ public sealed class ReasonTests
     ];
 
     [Fact]
-    public void The_words_of_an_older_host_give_the_same_reasons()
+    public void The_words_of_a_stored_trace_give_the_same_reasons()
     {
         Assert.Equal(Enum.GetValues<TraceCode>(), Reasons.Select(static one => one.Reason.Code));
         Assert.All(Reasons, static one => Assert.Equal(one.Reason, ReleasedText.ReasonOfStep(one.Released)));
-    }
-
-    [Theory]
-    [InlineData("n1 is the leader in term 2: 2 of 3 voted for it", true)]
-    [InlineData("node 1 is the leader in term 2", true)]
-    [InlineData("n1 is a follower in term 2: n2 is the leader in term 2", false)]
-    public void An_election_of_an_older_host_is_recognized(string details, bool isElection) => Assert.Equal(
-        isElection, LabEvents.IsElection(new LabEvent(1, default, "g", LabEventKind.Node, nameof(TraceKind.RoleChanged), N1, 2, details)));
-
-    [Fact]
-    public void Starts_and_partitions_of_an_older_host_have_the_same_story()
-    {
-        (LabEvent Event, string Released)[] events =
-        [
-            (LabEvents.Start(default, N1, 0, "on silo 'a, b'"), "n1 started: on silo 'a, b'"),
-            (LabEvents.Start(default, N1, 3, "on silo 'a'"), "n1 restarted: restart 3, on silo 'a'"),
-            (new NetworkFault.Isolate(N2).EventAt(default), "n2 isolated"),
-            (new NetworkFault.Partition([[N1], [N2, NodeId.Of(3)]]).EventAt(default), "n1 | n2,n3"),
-        ];
-
-        Assert.All(events, static one => Assert.Equal(Story(one.Event), Story(one.Event with { Facts = null, Details = one.Released })));
     }
 
     [Fact]

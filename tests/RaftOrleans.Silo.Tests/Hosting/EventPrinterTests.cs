@@ -47,7 +47,7 @@ public sealed class EventPrinterTests : IDisposable
     [Fact]
     public void A_candidate_that_nobody_hears_gets_one_line_until_something_else_happens()
     {
-        LabEvent stands = new(0, default, "", LabEventKind.Node, nameof(TraceKind.RoleChanged), NodeId.Of(1), 2, "n1 is a candidate in term 2");
+        LabEvent stands = LabEvents.Of(new TraceEvent(TraceKind.RoleChanged, default, NodeId.Of(1), 2, Role.Candidate, default, 0, ""));
         LabEvent[] events = [stands, stands, LabEvents.Network(default, "Healed", ""), stands];
 
         Assert.Equal([true, false, true, true], events.Select(new Headlines().Admit).ToList());

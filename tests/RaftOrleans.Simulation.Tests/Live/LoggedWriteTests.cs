@@ -19,9 +19,4 @@ public sealed class LoggedWriteTests
         Assert.Equal(LoggedWrite.Of(command), write);
         Assert.NotEqual(LoggedWrite.Of(similar), write);
     }
-
-    [Fact]
-    public void The_line_of_an_older_program_is_read_from_its_words() => Assert.Equal(
-        new LoggedWrite(KeyValueOperation.Set, "x") { Value = "1" },
-        new LogLine(1, 1, default, EntryKind.Command, "SET x 1", true).ReadWrite());
 }

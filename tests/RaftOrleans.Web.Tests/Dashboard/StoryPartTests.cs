@@ -15,7 +15,7 @@ public sealed class StoryPartTests
         _story.Add(LabEvents.Process(TimeSpan.FromSeconds(1), NodeId.Of(1), "Crashed"));
         Add(TraceKind.ElectionStarted, "n2 wants an election");
         Add(TraceKind.VoteReceived, "n2 has the vote of n3");
-        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it", Role.Leader);
         Add(TraceKind.LeaderChanged, "n3 follows n2 in term 2");
         IReadOnlyList<StoryPart> parts = StoryPart.Of(_story);
         Assert.Equal(["n1 crashed", "n2 is the leader in term 2: 2 of 3 voted for it"], parts.Select(static part => part.Headline.Details));
@@ -27,7 +27,7 @@ public sealed class StoryPartTests
     public void An_election_without_a_leader_yet_goes_on_and_the_next_one_is_a_line_of_its_own()
     {
         Add(TraceKind.ElectionStarted, "n2 wants an election");
-        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it", Role.Leader);
         Add(TraceKind.ElectionStarted, "n2 wants an election again");
         Add(TraceKind.VoteRefused, "n3 does not vote for n2");
         IReadOnlyList<StoryPart> parts = StoryPart.Of(_story);
@@ -41,7 +41,7 @@ public sealed class StoryPartTests
         Add(TraceKind.AppendRefused, "n2 refuses entries at 1");
         Add(TraceKind.ElectionStarted, "n2 wants an election");
         Add(TraceKind.AppendRefused, "n2 refuses entries at 2");
-        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it", Role.Leader);
         Add(TraceKind.AppendRefused, "n3 refuses entries at 3");
 
         Assert.Equal([_story[0], _story[3], _story[4]], StoryPart.Of(_story).Select(static part => part.Headline));
@@ -52,12 +52,15 @@ public sealed class StoryPartTests
     {
         Add(TraceKind.ElectionStarted, "n3 starts an election");
         Add(TraceKind.ElectionStarted, "n2 starts an election");
-        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
-        Add(TraceKind.RoleChanged, "n3 is the leader in term 1: 2 of 3 voted for it");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it", Role.Leader);
+        Add(TraceKind.RoleChanged, "n3 is the leader in term 1: 2 of 3 voted for it", Role.Leader);
 
         Assert.Equal([_story[2], _story[3]], StoryPart.Of(_story).Select(static part => part.Headline));
     }
 
-    private void Add(TraceKind kind, string details) =>
-        _story.Add(new LabEvent(_story.Count, TimeSpan.FromSeconds(_story.Count), "default", LabEventKind.Node, $"{kind}", NodeId.Of(2), 2, details));
+    private void Add(TraceKind kind, string details, Role role = Role.Follower)
+    {
+        TraceEvent step = new(kind, TimeSpan.FromSeconds(_story.Count), NodeId.Of(2), 2, role, NodeId.None, 0, "");
+        _story.Add(LabEvents.Of(step) with { Number = _story.Count, Group = "default", Details = details });
+    }
 }

@@ -12,21 +12,23 @@ public sealed class StoryTextsTests
     [Theory]
     [InlineData(
         TraceKind.VoteRefused,
-        "n3 does not vote for n1: PreVote its log ends at 0@0, this one at 4@2",
+        1,
+        "PreVote its log ends at 0@0, this one at 4@2",
         "n3 does not vote for n1 (pre-vote), because n1's log is empty, while n3's log ends with entry 4 of term 2")]
     [InlineData(
         TraceKind.VoteRefused,
-        "node 3 does not vote for node 1: the vote of term 2 went to node 3",
-        "node 3 does not vote for node 1, because it has voted for itself in term 2")]
+        1,
+        "the vote of term 2 went to n3",
+        "n3 does not vote for n1, because it has voted for itself in term 2")]
     [InlineData(
         TraceKind.AppendRefused,
-        "n3 rejects the entries after index 4: the sender's term 1 is over; this node is in term 2",
+        1,
+        "the sender's term 1 is over; this node is in term 2",
         "n3 rejects the entries after index 4, because an old leader sent the message in term 1, and n3 is already in term 2")]
-    [InlineData(
-        TraceKind.VoteRefused, "n3 does not vote for n30: n30 is not a node", "n3 does not vote for n30, because n30 is not a node")]
-    public void A_refusal_says_which_node_each_fact_is_about(TraceKind kind, string recorded, string expected)
+    [InlineData(TraceKind.VoteRefused, 30, "n30 is not a node", "n3 does not vote for n30, because n30 is not a node")]
+    public void A_refusal_says_which_node_each_fact_is_about(TraceKind kind, int peer, string reason, string expected)
     {
-        LabEvent line = new(1, TimeSpan.Zero, "default", LabEventKind.Node, $"{kind}", NodeId.Of(3), 2, recorded);
+        LabEvent line = LabEvents.Of(new TraceEvent(kind, TimeSpan.Zero, NodeId.Of(3), 2, Role.Follower, NodeId.Of(peer), 4, reason));
 
         Assert.Equal(expected, StoryTexts.Describe(line, Membership.None));
     }

@@ -146,11 +146,11 @@ public sealed record LabEvent(
 {
     private readonly Uncompared<EventFacts> _facts;
 
-    /// <summary>Null if the event has none, or has passed through an older program.</summary>
+    /// <summary>Null if the event has none.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal EventFacts? Facts { get => _facts.Value; init => _facts = new(value); }
 
-    internal EventFacts ReadFacts() => Facts ?? ReleasedText.FactsOfEvent(Name, Details);
+    internal EventFacts ReadFacts() => Facts ?? EventFacts.None;
 }
 
 /// <summary>The kinds of <see cref="LabEvent"/>.</summary>

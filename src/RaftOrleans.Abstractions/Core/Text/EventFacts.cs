@@ -29,9 +29,6 @@ internal sealed record EventFacts
     /// <summary>The sentence that a host has made of the other facts for its console.</summary>
     public string? Story { get; init; }
 
-    /// <summary>Whether the words call a node <c>node 1</c> instead of <c>n1</c>.</summary>
-    public bool IsNumbered { get; init; }
-
     internal bool IsElectionTimeout => Reason?.Code == TraceCode.ElectionTimeout;
 
     internal string? ReasonName => Reason?.Code.ToString();

@@ -15,7 +15,7 @@ internal sealed record LoggedWrite(KeyValueOperation? Operation = null, string? 
     /// <summary>The beginning of the new value, as JSON.</summary>
     public string Value { get; init; } = "";
 
-    /// <summary>Tells equal commands from others; null if the line comes from an older program.</summary>
+    /// <summary>Tells equal commands from others; null for any other entry.</summary>
     public uint? Checksum { get; init; }
 
     [JsonIgnore]

@@ -67,11 +67,11 @@ public sealed record LogLine(long Index, long Term, TimeSpan Timestamp, EntryKin
 {
     private readonly Uncompared<LoggedWrite> _write;
 
-    /// <summary>Null if the line has passed through an older program, or a user has created it.</summary>
+    /// <summary>Null if a user has created the line.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal LoggedWrite? Write { get => _write.Value; init => _write = new(value); }
 
-    internal LoggedWrite ReadWrite() => Write ?? ReleasedText.WriteOf(Command);
+    internal LoggedWrite ReadWrite() => Write ?? LoggedWrite.None;
 }
 
 /// <summary>The log of a node at a moment.</summary>
