@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Lab;
@@ -76,13 +75,9 @@ internal sealed record GroupAction(ActionKind Kind, params NodeId[][] Nodes)
     public RaftOptions? OldOptions { get; init; }
 
     public RaftOptions? Options { get; init; }
-
-    /// <summary>What a program of an earlier release has recorded of a fault, and will read again.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, JsonElement>? Earlier { get; init; }
 }
 
-/// <summary>Consoles send the numbers. Earlier releases used those from 3 to 20 for their faults.</summary>
+/// <summary>Consoles send the numbers, so they cannot change.</summary>
 internal enum ActionKind
 {
     Write,

@@ -33,10 +33,10 @@ internal interface IRunWatch : IAsyncDisposable
 /// <summary>The steps of the nodes in one process, and the stalls of that process.</summary>
 internal sealed record RunObservation(IReadOnlyList<TraceStep> Steps, IReadOnlyList<Interruption> Stalls)
 {
-    /// <summary>The number of messages that its nodes have sent; null if steps are missing, or the silo is of an earlier version.</summary>
+    /// <summary>The number of messages that its nodes have sent; null if steps are missing.</summary>
     public long? Messages { get; init; }
 
-    /// <summary>False from a silo of version 0.2, which neither reports commits nor knows a <see cref="NetworkLayout"/>.</summary>
+    /// <summary>Clients of 0.6.0 count the <see cref="Messages"/> only if this is true.</summary>
     public bool HasCommits { get; init; }
 }
 

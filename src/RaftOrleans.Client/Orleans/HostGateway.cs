@@ -20,10 +20,6 @@ internal static class HostGateway
         {
             throw CommandException.Unavailable(failure.Message, $"name a running host with --server; for an application, {NameIt}");
         }
-        catch (RequestException failure) when (failure.Reason == RequestFailure.NotFound)
-        {
-            throw CommandException.Failed($"{host.Target} does not report its gateway; it may run an earlier release", NameIt);
-        }
     }
 
     /// <summary>

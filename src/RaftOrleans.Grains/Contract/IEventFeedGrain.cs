@@ -21,7 +21,7 @@ internal interface IEventFeedGrain : IGrainWithStringKey
     [Alias("Read")]
     Task<EventPage> Read(long after, int max, TimeSpan wait);
 
-    /// <summary>The <see cref="JournalContent"/> as JSON. Only <c>scenario save</c> asks, and fails on an older silo.</summary>
+    /// <summary>The <see cref="JournalContent"/> as JSON. Only <c>scenario save</c> asks.</summary>
     [AlwaysInterleave]
     [Alias("ReadJournal")]
     Task<string> ReadJournal();

@@ -23,10 +23,8 @@ public sealed class BackupCommandTests : IDisposable
     public async Task A_host_without_a_gateway_gets_a_message_with_the_remedy(string command, string verb)
     {
         await using SimulatedHost simulated = await SimulatedHost.StartAsync();
-        await using StubServer earlier = (await StubServer.StartAsync()).On("GET /api/gateway", StubAnswer.Problem(404, "there is no such route"));
 
         (await Raft.RunAsync(simulated.Options, command, verb, PathOf("a"))).EndsWith(1).Says("--world orleans");
-        (await Raft.RunAsync(earlier, command, verb, PathOf("a"))).EndsWith(1).Says("earlier release", "--gateway");
     }
 
     [Fact]

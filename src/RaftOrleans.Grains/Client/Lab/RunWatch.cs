@@ -91,7 +91,7 @@ internal sealed class RunWatch : IRunWatch
             return new RunObservation(
                 [.. silo.Parts.SelectMany(static part => part.Steps)], [.. silo.Parts.SelectMany(static part => part.Stalls)])
             {
-                Messages = silo.Parts.Aggregate((long?)0, static (sum, part) => part.HasCommits ? sum + part.Messages : null),
+                Messages = silo.Parts.Aggregate((long?)0, static (sum, part) => sum + part.Messages),
             };
         }
     }

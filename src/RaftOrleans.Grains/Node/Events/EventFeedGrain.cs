@@ -22,7 +22,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     /// <summary>Marks in the request context a reader that does not keep the group awake. Earlier programs ignore it, so it needs no new version.</summary>
     public const string QuietReader = "raft.quiet-reader";
 
-    /// <summary>Marks in the request context a reader of the journal that knows faults as values. An earlier one fails on them.</summary>
+    /// <summary>A silo of 0.6.0 leaves the faults out of the journal unless the request context has this mark.</summary>
     public const string FaultReader = "RaftOrleans.FaultReader";
 
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(2);
@@ -119,16 +119,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         return new EventPage(events, events.Length > 0 ? events[^1].Number : after, IsEnd: false);
     }
 
-    public Task<string> ReadJournal()
-    {
-        JournalContent journal = _journal.Read(TimeSpan.MaxValue);
-        if (RequestContext.Get(FaultReader) is null)
-        {
-            journal = journal with { Actions = Array.FindAll(journal.Actions, static action => action.Kind < ActionKind.Fault) };
-        }
-
-        return Task.FromResult(JsonSerializer.Serialize(journal, LabTypeCodec.Options));
-    }
+    public Task<string> ReadJournal() => Task.FromResult(JsonSerializer.Serialize(_journal.Read(TimeSpan.MaxValue), LabTypeCodec.Options));
 
     public Task Close()
     {

@@ -48,9 +48,7 @@ internal static class ActionMerger
     private static GroupAction[] SplitReplacement(GroupAction replace)
     {
         NodeId next = replace.Nodes[0].Concat(replace.Nodes[1]).Single();
-
-        // The console of an earlier release does not record whose disk it was.
-        NodeId wiped = replace.Fault?.Nodes.Single() ?? replace.Nodes[2].DefaultIfEmpty(next).Max();
+        NodeId wiped = replace.Fault!.Nodes.Single();
         return
         [
             replace with { Kind = ActionKind.Fault, Fault = new ProcessFault.Wipe(wiped), Nodes = [[wiped]] },

@@ -8,8 +8,6 @@ internal static class Omissions
     /// <summary>Why an action has no step; null if it has one.</summary>
     public static string? Of(GroupAction action, string machine) => action switch
     {
-        { Kind: ActionKind.Fault or (> ActionKind.Replace and < ActionKind.Transfer), Fault: null } =>
-            "faults that a program of an earlier release recorded",
         { Kind: ActionKind.RawMessage } => "hand-made messages",
         { Kind: ActionKind.Write } when machine != StateMachineRegistry.KeyValue => $"commands of the state machine '{machine}'",
         { Kind: ActionKind.Write, Outcome: ProposalOutcome.SessionExpired or ProposalOutcome.Refused } => "writes that the group rejected",
