@@ -71,8 +71,8 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain, IKeeperProcess
     Task IKeeperProcess.VerifyRecordAsync() => _stored.VerifyAsync();
 
     async Task IKeeperProcess.AnnounceMarksAsync() =>
-        await Task.WhenAll(_silos.GetActiveSilos().Select(silo => _posts.Of(silo).ForgetMarks())).WaitAsync(_options.StatusTimeout, Time)
-            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(_silos.GetActiveSilos().Select(silo => _posts.Of(silo).ForgetMarks()))
+            .EndsWithinAsync(_options.StatusTimeout, Time);
 
     Task<bool> IKeeperProcess.WakeAsync(string group) => GrainFactory.GetControl(group).Wake()
         .WaitAsync(ServiceProvider.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout), Time);

@@ -20,14 +20,6 @@ internal static class Clock
     /// <summary>Waits for a time, or until a stop. Never throws.</summary>
     public static ConfiguredTaskAwaitable PauseAsync(this TimeProvider time, TimeSpan pause, CancellationToken stop) =>
         Task.Delay(pause, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-    /// <summary>Waits for a task at most for a time. Never throws, and leaves no timer behind.</summary>
-    public static async Task<bool> EndsWithinAsync(this Task task, TimeSpan limit, TimeProvider time)
-    {
-        await task.WaitAsync(limit, time)
-            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        return task.IsCompleted;
-    }
 }
 
 /// <summary>Has the container pass the <see cref="Clock"/> to a constructor.</summary>

@@ -60,8 +60,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await ChangeAsync(state => change(state) with { PlanVersion = state.PlanVersion + 1 });
         FaultPlan plan = Plan;
         Task told = Task.WhenAll(Members.Select(node => GrainFactory.GetNode(_name, node).Apply(plan)));
-        await told.WaitAsync(_nodes.StatusTimeout, _clock.Provider).ConfigureAwait(
-            ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await told.EndsWithinAsync(_nodes.StatusTimeout, _clock.Provider);
         await (events.Length == 0 ? Task.CompletedTask : ReportAsync(events));
     }
 

@@ -97,8 +97,7 @@ internal sealed partial class ControlProcess : IControlProcess
     {
         ISiloPost? post = _disks is null ? null : _services.GetRequiredService<SiloPosts>().Find(silo);
         Task retiring = post?.RetireNode(_group, node) ?? Task.CompletedTask;
-        await retiring.WaitAsync(_options.StatusTimeout, Time)
-            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await retiring.EndsWithinAsync(_options.StatusTimeout, Time);
     }
 
     public Task StoreAsync(GroupRecord record) => record.Group is null ? _stored.ClearAsync() : _stored.SaveAsync((ControlState)record);
@@ -203,8 +202,8 @@ internal sealed partial class ControlProcess : IControlProcess
     public async Task<bool> TellAllAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
     {
         TimeSpan timeout = within ?? _services.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout);
-        Task told = Task.WhenAll(Control.Members.Select(TellAsync)).WaitAsync(timeout, Time);
-        await told.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        Task told = Task.WhenAll(Control.Members.Select(TellAsync));
+        await told.EndsWithinAsync(timeout, Time);
         return told.IsCompletedSuccessfully;
 
         async Task TellAsync(NodeId node) => await (await Control.FindMissingHomeAsync(node) is null ? call(_grains.GetNode(_group, node)) : Task.CompletedTask);

@@ -73,8 +73,7 @@ internal sealed partial class NodeProcess
         {
             await Task.Delay(WatchPeriod, _environment.Clock.Provider);
             Task probed = !HasEnded && IsWaitedFor ? probe() : Task.CompletedTask;
-            await probed.WaitAsync(LongestDelay, _environment.Clock.Provider).ConfigureAwait(
-                ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await probed.EndsWithinAsync(LongestDelay, _environment.Clock.Provider);
             if (!probed.IsCompleted)
             {
                 Failed("watch", new NoTurnsException(), isDisk: false);

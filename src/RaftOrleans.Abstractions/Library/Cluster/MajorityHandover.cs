@@ -72,9 +72,8 @@ internal sealed class MajorityHandover
         {
             if (Left() is { Ticks: > 0 } left && !cancellation.IsCancellationRequested)
             {
-                Task<ClusterView> survey = _process.SurveyAsync().WaitAsync(left, _time, cancellation);
-                await ((Task)survey)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+                Task<ClusterView> survey = _process.SurveyAsync();
+                await survey.EndsWithinAsync(left, _time, cancellation);
                 if (survey.IsCompletedSuccessfully)
                 {
                     _plan = new StopPlan(await survey, _silo, _failures);

@@ -176,7 +176,7 @@ internal sealed partial class GroupControl
     {
         Task<RepairResult> replaced = _replaced.Task;
         ContinueRepair();
-        await ((Task)replaced.WaitAsync(AnswerWithin, _process.Time)).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await replaced.EndsWithinAsync(AnswerWithin, _process.Time);
         return replaced.IsCompleted ? await replaced : Record.Replacement is null ? RepairResult.Refused : RepairResult.InProgress;
     }
 

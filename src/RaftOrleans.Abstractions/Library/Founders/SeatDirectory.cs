@@ -78,7 +78,7 @@ internal sealed class SeatDirectory(IReadOnlyList<string> members, SeatTable sto
             changed = ReferenceEquals(known, _table) ? _changed.Task : Task.CompletedTask;
         }
 
-        await Task.WhenAny(changed, Task.Delay(timeout, process.Time, cancellationToken));
+        await changed.EndsWithinAsync(timeout, process.Time, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
     }
 

@@ -72,8 +72,7 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
         {
             while (!surveying.IsCompleted)
             {
-                await ((Task)surveying).WaitAsync(AskLeaderAfter, group.Time, CancellationToken.None)
-                    .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+                await surveying.EndsWithinAsync(AskLeaderAfter, group.Time, CancellationToken.None);
                 if (!surveying.IsCompleted && await AskAsync(node: null, cancellation) is { Agreed: { } agreed } && words.All(agreed.Has))
                 {
                     return null;

@@ -98,8 +98,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         {
             // An empty answer is valid.
             _waiting++;
-            await _more.Task.WaitAsync(wait, _time).ConfigureAwait(
-                ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await _more.Task.EndsWithinAsync(wait, _time);
             _waiting--;
         }
 
