@@ -35,9 +35,12 @@ internal sealed class SiloNeed(ClusterView cluster, string silo, Func<SiloTraits
     }
 
     /// <summary>Whether the other silos show that the group has no member here, or serves without it.</summary>
-    private bool DoesWithout(SurveyedGroup group) => group.Hosts.IsWithdrawn
-        || (group.Members.Count > 0 && group.Members.All(member => member is { HasSuccessor: false, Silo: not null } && member.Silo != silo))
-        || ServesWithout(group, isCurrent: true);
+    private bool DoesWithout(SurveyedGroup group)
+    {
+        bool isElsewhere = group.Members.Count > 0
+            && group.Members.All(member => member is { HasSuccessor: false, Silo: not null } && member.Silo != silo);
+        return group.Hosts.IsWithdrawn || isElsewhere || ServesWithout(group, isCurrent: true);
+    }
 
     private bool LosesMajority(SurveyedGroup group)
     {
