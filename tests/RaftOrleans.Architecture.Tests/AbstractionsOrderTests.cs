@@ -20,7 +20,7 @@ public class AbstractionsOrderTests
     [
         ("Core/Client uses Library/Quotas: QuotaAnnouncement", "a client of documents sends its quota before its first write"),
         ("Core/Client uses Library/Typed: IRaftGroup", SameName),
-        ("Core/Events uses Laboratory: ActionJournal, ClockFaults, DiskFaults", "a group's feed also reports and records faults"),
+        ("Core/Events uses Laboratory: ActionJournal, ClockFaults", "a group's feed also reports and records faults"),
         (
             "Core/Groups uses Core/Client: ClientOptions, GroupClient, IClientGroup, OutcomeUnknownException, RaftException",
             "a group's session is a client"),

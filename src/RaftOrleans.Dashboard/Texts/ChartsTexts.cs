@@ -4,9 +4,6 @@ public static class ChartsTexts
 {
     public const string Title = "Charts";
     public const string Axis = "seconds before now";
-    public const string DiskFault = MachineFault.Disk.Words;
-    public const string SlowProcess = MachineFault.Slow.Words;
-    public const string ClockFault = MachineFault.Clock.Words;
     public const string CutLinks = "links cut";
     public const string BadLinks = "links faulty";
     public const string NoFaults = "There were no faults in this period.";

@@ -24,7 +24,6 @@ public static class CommonTexts
     public const string Looking = "Loading the group...";
     public const string Simulated = "Simulated";
     public const string Orleans = "Orleans";
-    public const string Paused = "paused";
     public const string Pause = "Pause time";
     public const string Resume = "Let time run";
     public const string PauseOrResume = "Pause or resume time";
@@ -87,13 +86,6 @@ public static partial class Words
 
     /// <summary>A number for HTML and SVG.</summary>
     public static string Number(double number) => number.ToString("0.####");
-
-    public static string Speed(double speed) => speed switch
-    {
-        1 => "real time",
-        < 1 => $"{Number(Math.Round(1 / speed))}x slower",
-        _ => $"{Number(speed)}x faster",
-    };
 
     [GeneratedRegex(@"(?<index>\d+)@(?<term>\d+)", RegexOptions.ExplicitCapture, 1_000)]
     private static partial Regex Positions();

@@ -11,7 +11,6 @@ public static partial class GroupTexts
     public const string Leader = "Leader";
     public const string Replicates = "Replicates";
     public const string Search = "Find a group";
-    public const string TroubleOnly = "Only groups with no leader or with a node that is not running";
     public const string NotFound = "No group matches.";
     public const string Previous = "Previous page";
     public const string Next = "Next page";

@@ -73,8 +73,6 @@ public static class LessonTexts
     public static string Candidate(TraceStep step, bool isTimer) =>
         $"{Wants(step, isTimer)} It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
-    public static string Welcome(TraceStep step) => Welcome(step, variant: null);
-
     internal static string Welcome(TraceStep step, string? variant) => $"A {Quorum.Noun(variant)} would vote for {step.Node}. "
         + $"It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
@@ -216,9 +214,6 @@ public static class LessonTexts
         $"{ChecksTexts.Name(violation.Property)} is violated: {Words.Entries(violation.Fact)}, but {Words.Entries(violation.Conflict.Split('\n')[0].TrimEnd(':'))}.";
 
     public static string Violation(TraceStep step) => $"A safety property does not hold: {ViolationWords.Of(step)}.";
-
-    /// <summary>A step of a scenario, or the verdict of an expectation.</summary>
-    public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry);
 
     private static string Wants(TraceStep step, bool isTimer) => isTimer
         ? $"{step.Node}'s election timer runs out because {Cause(step)}."

@@ -54,9 +54,6 @@ public static class LogTexts
         ? $"{(key.Length > LongestKey ? Excerpt.Of(key, LongestKey - 1, "…") : key)} = {value.Trim('"')}"
         : line.Command;
 
-    /// <summary>The same as <see cref="Brief"/>.</summary>
-    public static string Plain(LogLine line) => Brief(line);
-
     /// <summary>The value of a write, such as <c>tea</c> for <c>SET choice "tea"</c>; other commands as they are.</summary>
     public static string Value(LogLine line) =>
         line.ReadWrite() is { IsSet: true, Value: var value } ? value.Trim('"') : line.Command;

@@ -16,7 +16,6 @@ public static class SpaceTimeTexts
     public const string Hint =
         "Drag the picture, or scroll over it. Click an arrow or a mark to see it on the ring and in the logs.";
     public const string GoThere = "Go to this moment";
-    public const string Waiting = "Nothing has happened yet. Let time run.";
 
     public static IReadOnlyList<(string Class, string Words)> Legend { get; } =
     [

@@ -4,7 +4,6 @@ namespace RaftOrleans.Web.Dashboard;
 public static class StartTexts
 {
     public const string Title = "Start";
-    public const string Heading = "Raft, live";
     public const string Purpose = "Raft keeps the same log on several servers, so that a service survives when some of them fail.";
     public const string Client = "client";
     public const string WhySteppedDown = "The CheckQuorum option makes a leader without a majority step down.";

@@ -17,8 +17,6 @@ internal sealed class MessageEnvelope(Message[] messages, long identity = 0)
     public Message[] Messages { get; } = messages;
 
     public long Identity { get; } = identity;
-
-    public NodeId From => Messages[0].From;
 }
 
 /// <summary>Encodes messages between silos in the node's own binary format, so that Consensus needs no reference to Orleans.</summary>

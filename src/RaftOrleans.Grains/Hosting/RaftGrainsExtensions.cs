@@ -15,17 +15,6 @@ public static class RaftGrainsExtensions
     }
 
     /// <summary>
-    /// Keeps the grains of Raft groups in Orleans' distributed grain directory, as <c>AddRaftSilo</c> does. The default directory ends grains on
-    /// the other silos, too, when one is lost. All silos of a cluster must agree on this.
-    /// </summary>
-    /// <remarks>An application that calls <c>AddDistributedGrainDirectory</c> shares the directory, and keeps its name and its range lease.</remarks>
-    public static ISiloBuilder UseRaftNodeDirectory(this ISiloBuilder silo)
-    {
-        NodeDirectory.AddTo(silo);
-        return silo;
-    }
-
-    /// <summary>
     /// Registers a group that the silos make when it does not exist yet and <see cref="RaftGrainsOptions.Silos"/> of them are there. It is
     /// made once, and later changes of the specification do not count.
     /// </summary>

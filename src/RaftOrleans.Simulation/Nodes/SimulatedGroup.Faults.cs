@@ -47,11 +47,6 @@ public sealed partial class SimulatedGroup
         new NetworkFault.Partition([.. sides.Select(static side => side.Where(static node => node.Incarnation == 0).ToArray())]),
         $"partition {ShapeNames.Describe(sides)}");
 
-    /// <summary>Cuts the links that a shape cuts, in both directions, and restores the others.</summary>
-    /// <param name="around">The node that it is arranged around.</param>
-    /// <exception cref="ArgumentException">The group has too few nodes for it.</exception>
-    public void Partition(PartitionShape shape, NodeId around) => Inject(new NetworkFault.Shape(shape, around));
-
     /// <summary>Takes away all cuts and disturbances of links, and releases those that are clogged.</summary>
     public void Heal() => Inject(new NetworkFault.Heal());
 

@@ -105,9 +105,6 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <inheritdoc/>
     public Task PrepareAsync(Snapshot snapshot) => PreparedAsync(snapshot);
 
-    /// <summary>Whether this member has ever opened the disk.</summary>
-    public Task<bool> ExistsAsync() => log.AskAsync(files => Find(files) is not null);
-
     /// <inheritdoc/>
     public Task<(HardState HardState, long LastIndex)> PeekAsync() => log.AskAsync(files =>
         Find(files) is { } state ? (state.Head.HardState, state.Head.LastIndex) : default);

@@ -35,10 +35,6 @@ public static class LabEvents
         0, time, "", LabEventKind.Process, "SpeedSet", node, 0,
         step == TimeSpan.Zero ? $"{node} runs at normal speed" : $"{node} takes {ScenarioDuration.Format(step)} for every input");
 
-    /// <summary>A change of the faults of a node's disk.</summary>
-    public static LabEvent Disk(TimeSpan time, NodeId node, DiskFaults faults) =>
-        new(0, time, "", LabEventKind.Process, "DiskSet", node, 0, $"disk of {node}: {faults.Describe()}");
-
     /// <summary>A change of a node's clock.</summary>
     public static LabEvent Clock(TimeSpan time, NodeId node, ClockFaults faults) =>
         new(0, time, "", LabEventKind.Process, "ClockSet", node, 0, $"clock of {node}: {faults.DescribeChange()}");

@@ -10,7 +10,6 @@ public sealed class TraceStory
     private readonly FaultTimeline _faults = new();
     private readonly Dictionary<NodeId, (long Term, TimeSpan From)> _leading = [];
     private readonly SortedDictionary<NodeId, List<ChartPoint>> _terms = [];
-    private readonly SortedDictionary<string, int> _counts = new(StringComparer.Ordinal);
 
     private TraceStory()
     {
@@ -24,8 +23,6 @@ public sealed class TraceStory
 
     /// <summary>The same, with links joined whose times a chart cannot tell apart: a host changes them one after the other.</summary>
     internal IReadOnlyList<FaultBand> ChartFaults { get; private set; } = [];
-
-    public IReadOnlyDictionary<string, int> Counts => _counts;
 
     /// <summary>The term of each node over the time in seconds.</summary>
     public IReadOnlyDictionary<NodeId, IReadOnlyList<ChartPoint>> Terms =>
@@ -48,7 +45,6 @@ public sealed class TraceStory
 
     private void Take(TraceStep step, TimeSpan time)
     {
-        _counts[step.Event] = _counts.GetValueOrDefault(step.Event) + 1;
         if (step.State is { } state && step.Event != TraceEvents.Drop)
         {
             TakeState(step, state, time);

@@ -18,8 +18,6 @@ internal sealed class SimulatedVolume(Guid log)
 
     public IEnumerable<StoredDisk> Disks => _idle.Concat(_cluster?.Groups.SelectMany(group => group.DisksOn(User!)) ?? []);
 
-    public bool HasData => Disks.Any(static disk => disk.HasData);
-
     /// <summary>The disks of another cluster stay unused, as the notes of disks make sure in a real silo.</summary>
     public void Attach(KeptCluster cluster, KeptSilo silo)
     {
