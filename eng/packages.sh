@@ -127,7 +127,7 @@ project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.Dashboard
 quietly dotnet build --output "$work/app/out"
 [ ! -e out/RaftOrleans.Lab.dll ] || fail "the dashboard brings the laboratory into an application"
 if grep -q '"assetType": "native"' obj/project.assets.json; then fail "the package RaftOrleans brings native code into an application"; fi
-start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Port="$silo_port" --Raft:GatewayPort=0
+start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Data="$work/sales" --Raft:Port="$silo_port" --Raft:GatewayPort=0
 address=$(grep -o 'http://127.0.0.1:[0-9]*' <<<"$printed" | head -1)
 expect '"ok":true' curl --silent --show-error --max-time 60 --request POST "$address/A1/eve"
 expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$address/A1/bob"
@@ -231,7 +231,7 @@ CSHARP
 # in_one_file <verb> <property...>: builds the application with these directives. The text that is expected tells whether it has failed.
 in_one_file() {
   { head -1 app.cs; for property in "${@:2}"; do echo "#:property $property"; done; tail -n +2 app.cs; } >variant.cs
-  XDG_DATA_HOME=$work Raft__Port=$silo_port Raft__GatewayPort=0 timeout 180 dotnet "$1" variant.cs || true
+  XDG_DATA_HOME=$work Raft__AllowInMemory=true Raft__Port=$silo_port Raft__GatewayPort=0 timeout 180 dotnet "$1" variant.cs || true
 }
 ulimit -c 0
 expect "paid 10" in_one_file run

@@ -29,7 +29,7 @@ internal static class Application
         }
 
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.AddRaftSilo(static silo => (silo.Port, silo.GatewayPort) = (FreePort(), 0));
+        builder.AddRaftSilo(static silo => (silo.Port, silo.GatewayPort, silo.AllowInMemory) = (FreePort(), 0, true));
         builder.UseOrleans(static silo => silo.AddRaftGrainStorageAsDefault());
         builder.Services.AddRaftGroup<Till>("till", nodes: 3);
         using IHost host = builder.Build();

@@ -23,6 +23,18 @@ public sealed class FakeProviderTests
         Assert.Single(fake.Rows);
     }
 
+    [Theory]
+    [InlineData("Development")]
+    [InlineData("Production")]
+    public async Task A_WebApplicationFactory_runs_in_memory_without_a_setting(string environment)
+    {
+        await using Factory factory = new(new FakeDatabase());
+
+        IServiceProvider services = factory.WithWebHostBuilder(host => host.UseEnvironment(environment)).Services;
+
+        Assert.Null(services.GetService<Storage.WriteAheadLog>());
+    }
+
     [Fact]
     public Task The_test_server_allows_a_fake()
     {
@@ -51,7 +63,7 @@ public sealed class FakeProviderTests
     {
         const string setting = "Raft:AllowReplacedProviders=true";
         HostApplicationBuilder without = Host.CreateEmptyApplicationBuilder(new());
-        HostApplicationBuilder with = Host.CreateEmptyApplicationBuilder(new() { Args = [setting] });
+        HostApplicationBuilder with = Host.CreateEmptyApplicationBuilder(new() { Args = [setting, "Raft:AllowInMemory=true"] });
 
         Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => WriteToFakeAsync(without, without.Build));
 

@@ -7,10 +7,13 @@ namespace RaftOrleans.Grains;
 public static class RaftGrainsExtensions
 {
     /// <summary>Lets a silo host Raft nodes, with an <see cref="OrleansLab"/> that can cause faults.</summary>
-    /// <param name="configure">Changes the options.</param>
+    /// <param name="configure">Changes the options. It runs more than once, each time on new options.</param>
     public static ISiloBuilder AddRaftGrains(this ISiloBuilder silo, Action<RaftGrainsOptions>? configure = null)
     {
-        SiloStart.Wish(silo, static wishes => wishes with { Lab = true });
+        RaftGrainsOptions asked = new();
+        configure?.Invoke(asked);
+        bool namesStorage = asked.StorageProvider != RaftGrainsOptions.MemoryProvider;
+        SiloStart.Wish(silo, wishes => wishes with { Lab = true, DisksInStorage = wishes.DisksInStorage || namesStorage });
         return configure is null ? silo : silo.Configure(configure);
     }
 

@@ -87,7 +87,7 @@ public sealed class EarlierDataTests
         {
             Application = static host => host.Services.Configure<RaftGrainsOptions>(static options => options.Placement = NodePlacement.Home),
         };
-        await cluster.StartAsync(0, hasFiles ? [] : [("Raft:Data", null!)]);
+        await cluster.StartAsync(0, hasFiles ? [] : [("Raft:Data", null!), ("Raft:AllowInMemory", "true")]);
         await cluster.WriteAsync(1);
         using MemoryStream backup = new();
         await cluster.Backups.SaveToStreamAsync(backup);

@@ -21,7 +21,7 @@ public sealed class RecoveryTests : IDisposable
         string[] log = [.. Directory.GetFiles(data, "*.log").Select(static path => Path.GetFileName(path))];
         await (await RaftRecovery.PlanAsync([data])).SaveAsync(Path.Combine(data, RecoveryFiles.PendingName));
 
-        using WriteAheadLog opened = DataDirectory.Open(new RaftSiloOptions { Data = data }, TestApplication.Builder().Configuration);
+        using WriteAheadLog opened = DataDirectory.Open(data, new RaftSiloOptions(), TestApplication.Builder().Configuration);
 
         Assert.Equal(default, await new FileNodeStorage(opened, "a/n1").PeekAsync());
         Assert.Equal(2, (await BackupInfo.InspectAsync(RecoveryFiles.FindArchive(data)!)).Groups[0].Index);
@@ -53,7 +53,7 @@ public sealed class RecoveryTests : IDisposable
         Array.ForEach(Directory.GetFiles(data, "*.log"), File.Delete);
         if (hasRestarted)
         {
-            DataDirectory.Open(new RaftSiloOptions { Data = data, Cluster = _directory.At("shared") }, TestApplication.Builder().Configuration).Dispose();
+            DataDirectory.Open(data, new() { Cluster = _directory.At("shared") }, TestApplication.Builder().Configuration).Dispose();
         }
 
         LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync([data]));

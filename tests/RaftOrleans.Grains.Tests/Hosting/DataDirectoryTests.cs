@@ -22,8 +22,9 @@ public sealed class DataDirectoryTests
 
         SiloStart start = SiloStart.Of(new ServiceCollection(), configuration);
         start.Wish(static wishes => wishes with { Silo = true });
+        using ServiceProvider services = new ServiceCollection().BuildServiceProvider();
 
-        Exception? refusal = Record.Exception(() => start.Open()!.Dispose());
+        Exception? refusal = Record.Exception(() => start.Open(services)!.Dispose());
 
         Assert.Equal(isSetAside, File.Exists(directory.At("damaged/00000001.log")));
         if (isSetAside)

@@ -79,9 +79,20 @@ internal sealed class ExistingApplication : IDisposable
 
     private static Task Reject() => throw new UnauthorizedAccessException("no user");
 
+    /// <summary>A test project gets no directory from the environment.</summary>
+    private SiloStart Develop(HostApplicationBuilder builder)
+    {
+        SiloStart start = SiloStart.Of(builder.Services, builder.Configuration);
+        start.Wish(wishes => wishes with { DefaultData = Data });
+        return start;
+    }
+
     private void Run(HostApplicationBuilder builder, string line) => _ = line switch
     {
-        "ports" => (object)(Set(builder, "Raft:Port", Ports[0]), Set(builder, "Raft:GatewayPort", 0)),
+        "ports" => (object)(
+            Set(builder, "Raft:Port", Ports[0]), Set(builder, "Raft:GatewayPort", 0), Set(builder, "Raft:AllowInMemory", true)),
+        "development" => Develop(builder),
+        "group" => builder.Services.AddRaftCounter("orders"),
         "data" => Set(builder, "Raft:Data", Data),
         "data-unannounced" => builder.Configuration["Raft:Data"] = Data,
         "members" => Set(builder, "Raft:Members", $"127.0.0.1:{Ports[1]}"),
@@ -114,6 +125,11 @@ internal sealed class ExistingApplication : IDisposable
         "reminders" => silo.UseRaftReminders(),
         "directory" => silo.AddRaftGrainDirectoryAsDefault(),
         "lab" => silo.AddRaftGrains(),
+        "disks-in-database" => silo.AddRaftGrains(static raft => raft.StorageProvider = "disks")
+            .Services.AddKeyedSingleton("disks", Substitute.For<IGrainStorage>()),
+        "disks-by-options" => silo.Configure<RaftGrainsOptions>(static raft => raft.StorageProvider = "disks")
+            .Services.AddKeyedSingleton("disks", Substitute.For<IGrainStorage>()),
+        "disks-in-memory" => silo.AddMemoryGrainStorage("disks").AddRaftGrains(static raft => raft.StorageProvider = "disks"),
         "files" => silo.AddRaftFiles(WriteAheadLog.Open(Data)),
         "sign-in" => silo.AddIncomingGrainCallFilter(static call => call.TargetId.IsSystemTarget() ? call.Invoke() : Reject()),
         "sign-out" => silo.AddOutgoingGrainCallFilter(static call => call.TargetId.IsSystemTarget() ? call.Invoke() : Reject()),

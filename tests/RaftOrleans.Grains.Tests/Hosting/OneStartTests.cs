@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using static RaftOrleans.Grains.Tests.Hosting.ExistingApplication;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
@@ -89,15 +88,6 @@ public sealed class OneStartTests : IDisposable
     [InlineData("data Raft:Secret=only-for-this-test Raft:Silos=1 raft-silo")]
     [InlineData("data Orleans:Name=a Raft:Name=b Orleans:Endpoints:SiloPort=1 raft-silo")]
     public void A_set_up_without_a_conflict_gets_no_warning(string lines) => Assert.DoesNotContain("Raft", _application.Check(lines), StringComparison.Ordinal);
-
-    [Fact]
-    public Task Health_says_that_state_is_only_in_memory() => _application.RunAsync("raft-silo", static async (host, _) =>
-    {
-        HealthReportEntry health = (await host.Get<HealthCheckService>().CheckHealthAsync()).Entries[RaftHealthChecks.Cluster];
-
-        Assert.Equal(HealthStatus.Degraded, health.Status);
-        Assert.Matches("only in memory.* set Raft:Data", health.Description);
-    });
 
     private static void AssertSame(SiloPicture expected, SiloPicture found)
     {

@@ -81,7 +81,7 @@ public sealed class OrleansInternalsTests
     public async Task A_start_warns_of_a_later_Orleans_and_of_each_change_and_continues()
     {
         using ExistingApplication application = new();
-        HostApplicationBuilder builder = TestApplication.Builder(("Raft:Port", $"{application.Ports[0]}"), ("Raft:GatewayPort", "0"));
+        HostApplicationBuilder builder = TestApplication.Lone(("Raft:Port", $"{application.Ports[0]}"));
         builder.AddRaftSilo().Logging.AddProvider(application.Log);
         builder.Services.AddSingleton<ISiloPart>(
             static silo => new OrleansCheck(silo, silo.GetRequiredService<ILogger<OrleansCheck>>())

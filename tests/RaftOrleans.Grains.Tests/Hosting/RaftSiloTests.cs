@@ -105,7 +105,7 @@ public sealed class RaftSiloTests
         gateway.Start();
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Configuration.AddInMemoryCollection(
-            [new("Raft:Port", PortOf(silo)), new("Raft:GatewayPort", PortOf(gateway))]);
+            [new("Raft:Port", PortOf(silo)), new("Raft:GatewayPort", PortOf(gateway)), new("Raft:AllowInMemory", "true")]);
         builder.AddRaftSilo();
         builder.Logging.ClearProviders();
         using IHost host = builder.Build();

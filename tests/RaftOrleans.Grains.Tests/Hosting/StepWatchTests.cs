@@ -103,7 +103,7 @@ public sealed class StepWatchTests : IDisposable
     /// <summary>Gives the silo's watch the test's clock.</summary>
     private IHost Build(Action<HostApplicationBuilder> configure)
     {
-        HostApplicationBuilder builder = TestApplication.Builder(("Raft:Port", $"{TestPorts.Take(1)[0]}"), ("Raft:GatewayPort", "0"));
+        HostApplicationBuilder builder = TestApplication.Lone();
         builder.AddRaftSilo().Logging.AddProvider(_log);
         builder.Services.AddRaftGroup(new GroupSpecification { Name = "shop", Nodes = 3, Options = TestGroup.Options });
         configure(builder);

@@ -20,7 +20,7 @@ public sealed class QuickRetransmissionTests
         TaskCompletionSource<Socket?> accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Configuration.AddInMemoryCollection([new("Raft:Port", $"{ports[0]}"), new("Raft:GatewayPort", $"{ports[1]}")]);
-        builder.AddRaftSilo();
+        builder.AddRaftSilo(static silo => silo.AllowInMemory = true);
         builder.Services.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(
             connections => connections.Use(next => connection =>
             {

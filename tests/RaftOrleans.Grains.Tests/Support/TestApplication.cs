@@ -15,9 +15,9 @@ internal static class TestApplication
         return builder;
     }
 
-    /// <summary>The same with a free port for a lone silo.</summary>
+    /// <summary>The same with a free port for a lone silo, which runs in memory unless it gets a directory.</summary>
     public static HostApplicationBuilder Lone(params (string Key, string Value)[] settings) =>
-        Builder([("Raft:Port", $"{TestPorts.Take(1)[0]}"), ("Raft:GatewayPort", "0"), .. settings]);
+        Builder([("Raft:Port", $"{TestPorts.Take(1)[0]}"), ("Raft:GatewayPort", "0"), ("Raft:AllowInMemory", "true"), .. settings]);
 
     public static T Get<T>(this IHost host)
         where T : notnull => host.Services.GetRequiredService<T>();

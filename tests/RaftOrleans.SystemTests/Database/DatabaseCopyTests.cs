@@ -44,7 +44,7 @@ public sealed class DatabaseCopyTests
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         (builder.Configuration["Raft:Port"], builder.Configuration["Raft:GatewayPort"]) = ($"{TestPorts.Take(1)[0]}", "0");
-        builder.AddRaftSilo();
+        builder.AddRaftSilo(static silo => silo.AllowInMemory = true);
         builder.UseOrleans(silo => silo
             .AddRaftGrainStorageAsDefault()
             .AddAdoNetGrainStorage("sql", (AdoNetGrainStorageOptions options) => (options.Invariant, options.ConnectionString) = ("Npgsql", database.ConnectionString)));

@@ -175,7 +175,10 @@ public sealed class HotReloadTests : IDisposable
         environment:
         [
             ("ASPNETCORE_URLS", $"http://127.0.0.1:{_ports[0]}"), ("Raft__Port", $"{_ports[1]}"), ("Raft__GatewayPort", $"{_ports[2]}"),
-            ("Raft__Data", Path.Combine(_top, "data")), ("Orleans__GrainStorage__Default__ProviderType", "Raft"),
+            ("DOTNET_ENVIRONMENT", "Development"), ("XDG_DATA_HOME", _top), ("Orleans__GrainStorage__Default__ProviderType", "Raft"),
+
+            // Only Linux lets a test move the user's application data.
+            ("Raft__AllowInMemory", $"{!OperatingSystem.IsLinux()}"),
             ("DOTNET_WATCH_SUPPRESS_BROWSER_REFRESH", "1"), ("DOTNET_CLI_UI_LANGUAGE", "en"), ("MSBUILDDISABLENODEREUSE", "1"),
         ]);
 }

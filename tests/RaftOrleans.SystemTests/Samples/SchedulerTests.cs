@@ -11,7 +11,8 @@ public sealed class SchedulerTests
     {
         string directory = Directory.CreateTempSubdirectory("scheduler-").FullName;
         await using (TestProcess sample = await Programs.StartSampleAsync(
-            "Scheduler", directory, $"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--Raft:Name=one", "--Reporter:Every=00:00:00.100"))
+            "Scheduler", directory, $"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--Raft:Name=one", "--Raft:Data=data",
+            "--Reporter:Every=00:00:00.100"))
         {
             await UntilAsync(static entries => entries.Length >= 2);
             await sample.SendAsync(HttpMethod.Put, "/every/1000");

@@ -33,7 +33,8 @@ public sealed class TicketsTests
     public async Task An_open_stream_does_not_hold_up_the_stop()
     {
         string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
-        string[] settings = [$"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--shutdownTimeoutSeconds=3600"];
+        string[] settings =
+            [$"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--Raft:Data=data", "--shutdownTimeoutSeconds=3600"];
         await using (TestProcess sample = await Programs.StartSampleAsync("Tickets", directory, settings))
         {
             using StreamReader changes = new(await sample.Client.GetStreamAsync("/changes"));

@@ -18,7 +18,10 @@ public sealed class RaftSiloOptions
     /// </summary>
     public string? Name { get; set; }
 
-    /// <summary>The directory with the disks of the silo's nodes. Default: none; the disks are in memory, which only a lone silo may do.</summary>
+    /// <summary>
+    /// The directory with the disks of the silo's nodes. Default: in Development, one in the user's local application data. In any other
+    /// environment, the silo needs this or <see cref="AllowInMemory"/>.
+    /// </summary>
     public string? Data { get; set; }
 
     /// <summary>Where this silo keeps the states of Raft grain storage. It moves them at the first start after a change. Default: in memory.</summary>
@@ -121,6 +124,12 @@ public sealed class RaftSiloOptions
     /// server of ASP.NET Core always allow that. Default: false.
     /// </summary>
     public bool AllowReplacedProviders { get; set; }
+
+    /// <summary>
+    /// Whether a silo without <see cref="Data"/> keeps its data in memory, and loses it when it stops. Test clusters and the test server of
+    /// ASP.NET Core always allow that. Default: false.
+    /// </summary>
+    public bool AllowInMemory { get; set; }
 
     /// <inheritdoc cref="RaftClusteringOptions.Listen"/>
     public string? Listen { get; set; }

@@ -4,19 +4,19 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Opens the directory with the disks of a silo's nodes, and reports what it did with a damaged log.</summary>
-internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirectory> logger) : ISiloPart
+internal sealed partial class DataDirectory(WriteAheadLog log, SiloStart start, ILogger<DataDirectory> logger) : ISiloPart
 {
     private readonly ILogger _logger = logger;
 
     /// <param name="clustering">The section <c>Orleans:Clustering</c>.</param>
     /// <exception cref="StorageDamagedException">The log is damaged, and the silo must not start without it. The message has the remedy.</exception>
     /// <exception cref="IOException">The directory cannot be used.</exception>
-    public static WriteAheadLog Open(RaftSiloOptions options, IConfiguration clustering)
+    public static WriteAheadLog Open(string path, RaftSiloOptions options, IConfiguration clustering)
     {
         try
         {
-            RecoveryFiles.Continue(options.Data!);
-            return WriteAheadLog.Open(options.Data!, options.Files, replacesDamaged: IsRememberedElsewhere(options, clustering));
+            RecoveryFiles.Continue(path);
+            return WriteAheadLog.Open(path, options.Files, replacesDamaged: IsRememberedElsewhere(options, clustering));
         }
         catch (StorageDamagedException newer) when (newer.IsNewerFormat)
         {
@@ -33,6 +33,11 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
 
     public void Join(SiloLifecycle lifecycle)
     {
+        if (start.Plan.HasDefaultData)
+        {
+            LogDefault(log.Path);
+        }
+
         if (log.EarlierDamage is { } damage)
         {
             LogSetAside(damage, Path.Combine(log.Path, DamagedLog.DirectoryName));
@@ -45,6 +50,9 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
         || (options.Members.Count == 1 && options.Self == FoundingMembers.NoFounder)
         || options.Cluster is not null
         || DirectoryClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Without Raft:Data, this silo keeps its data in {Directory}")]
+    private partial void LogDefault(string directory);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -27,7 +27,6 @@ internal static class NodeServices
         services.TryAddSingleton(SiloLab.Find);
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
         services.AddSingleton<ISiloPart, TrialCall>();
-        services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
         services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
         services.AddTransient<IConfigurationValidator, DescriptorWarning>();
         services.AddSingleton<StartStages>().AddSingleton<LateRefusal>().AddFromExisting<ISiloWarnings, StartStages>();
@@ -94,10 +93,10 @@ internal static class NodeServices
             provider.GetRequiredService<ClusterSurvey>(), provider.GetRequiredService<ILocalSiloDetails>().Name, provider.GetClock()));
     }
 
-    public static void AddFilesTo(IServiceCollection services, Func<WriteAheadLog> open)
+    public static void AddFilesTo(IServiceCollection services, Func<IServiceProvider, WriteAheadLog> open)
     {
         // Made by a factory, so that it belongs to the services and ends with them.
-        services.AddSingleton(_ => open());
+        services.AddSingleton(open);
         services.AddSingleton(FindDocuments);
         services.AddSingleton(static provider => new FileDisks(
             provider.GetRequiredService<WriteAheadLog>(),

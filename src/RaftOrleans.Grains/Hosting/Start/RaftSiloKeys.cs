@@ -25,6 +25,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         {
             Name = section[nameof(options.Name)] ?? configuration["Orleans:Name"],
             Data = section[nameof(options.Data)],
+            AllowInMemory = Value<bool>(MemoryCheck.Setting, ValueText.Flag, "true or false") ?? false,
             Address = section[nameof(options.Address)] ?? configuration["Orleans:Endpoints:AdvertisedIPAddress"],
             Port = Number($"{Section}:{nameof(options.Port)}") ?? Number("Orleans:Endpoints:SiloPort"),
             GatewayPort = Number($"{Section}:{nameof(options.GatewayPort)}") ?? Number("Orleans:Endpoints:GatewayPort"),

@@ -31,6 +31,9 @@ internal sealed record SiloPlan(SiloWishes Wishes)
     /// <summary>The directory that the library opens; null if there is none, or the application opens one.</summary>
     public string? Data => Wishes.Files is null ? Options.Data : null;
 
+    /// <summary>Whether <see cref="Data"/> is the application's folder in Development, where each silo has a directory.</summary>
+    public bool HasDefaultData { get; private init; }
+
     /// <summary>Reads and checks the settings. It opens no data and registers nothing.</summary>
     public static SiloPlan Resolve(SiloWishes wishes, IConfiguration configuration)
     {
@@ -44,7 +47,10 @@ internal sealed record SiloPlan(SiloWishes Wishes)
         // An application that sets up everything in code may have a section of this name for itself.
         IConfigurationSection section = configuration.GetSection(SettingNames.Section);
         bool ownsSection = wishes.Silo || wishes.ConfiguredProvider || (wishes.ConfiguredFounders && section.Exists());
-        if (!ownsSection && !(section.Exists() && wishes.Files is null && (wishes.Provider || wishes.Lab || wishes.Founders)))
+        bool mayUseDefaultData = wishes is { DefaultData: not null, Files: null, DisksInStorage: false }
+            && (wishes.Silo || wishes.Provider);
+        if (!ownsSection && !mayUseDefaultData
+            && !(section.Exists() && wishes.Files is null && (wishes.Provider || wishes.Lab || wishes.Founders)))
         {
             return new SiloPlan(wishes);
         }
@@ -64,11 +70,24 @@ internal sealed record SiloPlan(SiloWishes Wishes)
             options.Data = files.Path;
         }
 
+        bool hasDefaultData = mayUseDefaultData && options is { Data: null, GrainStorage: null, AllowInMemory: false, IsLaboratory: false };
+        if (hasDefaultData)
+        {
+            options.Data = wishes.DefaultData;
+        }
+
         // Providers in code may keep a cluster in memory, as tests do.
         bool isClustered = configuration.GetSection(SettingNames.OrleansClustering).Exists() && (ownsSection || options.Data is not null);
         RaftSiloSettings settings = RaftSiloSettings.Make(options, keys, errors, hasDefaults ? null : new OwnClustering(isClustered, wishes.Founders));
         return errors.Count > 0
             ? new SiloPlan(wishes) { Errors = errors }
-            : new SiloPlan(wishes) { Options = options, Settings = settings, HasDefaults = hasDefaults, Warnings = warnings };
+            : new SiloPlan(wishes)
+            {
+                Options = options,
+                Settings = settings,
+                HasDefaults = hasDefaults,
+                HasDefaultData = hasDefaultData,
+                Warnings = warnings,
+            };
     }
 }

@@ -22,7 +22,8 @@ internal sealed class SiloServices(ISiloBuilder silo, SiloStart start)
         AddOnce("host's log", isLaboratory, () => HostLogFilters.AddTo(silo.Services));
         AddOnce("ended silos", plan.HasDefaults || plan.HasFounders || plan.SharedDirectory is not null || plan.Options.SetsProbes, silo.UseQuickMembership);
         Keep("clustering", (plan.HasFounders, plan.SharedDirectory, plan.MayBeAlone), () => AddClustering(plan));
-        Keep("files", plan.Wishes.Files is not null || plan.Data is not null, () => NodeServices.AddFilesTo(silo.Services, () => start.Open()!));
+        bool hasFiles = plan.Wishes.Files is not null || plan.Data is not null;
+        Keep("files", hasFiles, () => NodeServices.AddFilesTo(silo.Services, services => start.Open(services)!));
         AddOnce("node directory", plan.HasDefaults && (plan.Settings!.IsClustered || !isLaboratory), () => NodeDirectory.AddTo(silo));
         Keep("connections", plan.HasDefaults || plan.Wishes.Lab, () =>
         {

@@ -19,11 +19,12 @@ internal sealed class SiloStart
     {
         RuntimeNeeds.RequireForSilo();
         (_services, _configuration) = (services, configuration);
+        Plan = new SiloPlan(new SiloWishes { DefaultData = DevelopmentData.Find(services) });
         services.AddSingleton(this);
         WatchSources();
     }
 
-    public SiloPlan Plan { get; private set; } = new(new SiloWishes());
+    public SiloPlan Plan { get; private set; }
 
     /// <summary>The section <c>Raft</c> as the plan has read it.</summary>
     public KeyValuePair<string, string?>[] Keys { get; private set; } = [];
@@ -65,10 +66,14 @@ internal sealed class SiloStart
         _registered?.Register(Plan);
     }
 
+    /// <summary>The text of a key in <see cref="Keys"/>; null if it is not set.</summary>
+    public string? ValueOf(string name) =>
+        Array.Find(Keys, setting => setting.Key.Equals($"{SettingNames.Section}:{name}", StringComparison.OrdinalIgnoreCase)).Value;
+
     /// <summary>Opens the files of the silo, once.</summary>
     /// <returns>Null if it has none.</returns>
     /// <exception cref="OrleansConfigurationException">The plan has errors, or its directory cannot be used.</exception>
-    public WriteAheadLog? Open()
+    public WriteAheadLog? Open(IServiceProvider services)
     {
         StartCheck.RequireNone(Plan.Errors);
         if (Plan.Data is not { } data)
@@ -76,15 +81,17 @@ internal sealed class SiloStart
             return Plan.Wishes.Files;
         }
 
+        string path = Plan.HasDefaultData ? DevelopmentData.OfSilo(Plan, services) : data;
+        IConfiguration clustering = _configuration.GetSection(SettingNames.OrleansClustering);
         try
         {
-            _opened ??= (data, Plan.Options.OpenData(() => DataDirectory.Open(Plan.Options, _configuration.GetSection(SettingNames.OrleansClustering))));
+            _opened ??= (data, Plan.Options.OpenData(() => DataDirectory.Open(path, Plan.Options, clustering)));
             return _opened.Value.Log;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
         {
             throw LateRefusal.AtStart(Diagnostic.Because(
-                $"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is '{data}', which cannot be used", failure.Message));
+                $"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is '{path}', which cannot be used", failure.Message));
         }
     }
 

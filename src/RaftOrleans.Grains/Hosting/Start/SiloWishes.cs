@@ -33,6 +33,12 @@ internal sealed record SiloWishes
     /// <summary>The argument of <c>AddRaftFiles</c>.</summary>
     public WriteAheadLog? Files { get; init; }
 
+    /// <summary>It has named a grain storage for the disks of nodes in <c>AddRaftGrains</c>.</summary>
+    public bool DisksInStorage { get; init; }
+
+    /// <summary>The directory that its environment offers in place of <c>Raft:Data</c>; see <see cref="DevelopmentData"/>.</summary>
+    public string? DefaultData { get; init; }
+
     /// <summary>A test cluster chooses names, ports, disks and clustering.</summary>
     public bool TestCluster { get; init; }
 }

@@ -34,21 +34,29 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
         List<string> errors = [.. plan.Errors];
         List<string> warnings = [.. plan.Warnings, .. _start.Warnings, .. SiloIdentity.FindConflicts(plan.Options, services), .. MessageSize.FindConflicts(services)];
         warnings.AddRange(_start.LateWarnings.SelectMany(find => find(services)).Distinct(StringComparer.Ordinal));
-        bool isTest = plan.Wishes.TestCluster || plan.Options.AllowReplacedProviders || registered.Any(IsOfTestHost);
-        AskedProvider.Check(registered, services, isTest, errors, warnings);
+        bool isTest = plan.Wishes.TestCluster || registered.Any(IsOfTestHost);
+        AskedProvider.Check(registered, services, isTest || plan.Options.AllowReplacedProviders, errors, warnings);
         if (plan is { HasNodes: true, Wishes: { TestCluster: false, Files: null } } && services.GetService<IConfiguration>() is { } configuration)
         {
             FindUnread(configuration, errors, warnings);
         }
 
         string disks = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.StorageProvider;
-        if (plan is { Data: not null, Wishes: { Silo: false, ConfiguredProvider: false, ConfiguredFounders: false } } && disks != RaftGrainsOptions.FileProvider)
+        if (plan.HasDefaultData && disks != RaftGrainsOptions.FileProvider)
+        {
+            errors.Add($"Development would move the disks of nodes from the grain storage '{disks}' to files; name it in AddRaftGrains");
+        }
+        else if (plan is { Data: not null, Wishes: { Silo: false, ConfiguredProvider: false, ConfiguredFounders: false } }
+            && disks != RaftGrainsOptions.FileProvider)
         {
             errors.Add($"Raft:Data is '{plan.Data}', but the code keeps the disks of nodes in the {nameof(RaftGrainsOptions.StorageProvider)} '{disks}'; remove one of them");
         }
 
         warnings.ForEach(LogConflict);
         RequireNone(errors);
+
+        // These would only repeat the consequences of an error above. The silo of a test serves no user.
+        RequireNone(isTest ? [] : [.. MemoryCheck.FindErrors(_start, services)]);
         if (services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId == SettingNames.ClusterName)
         {
             LogClusterId(SettingNames.ClusterName);

@@ -26,7 +26,7 @@ internal sealed class ApplicationBuild : IDisposable
     public ApplicationBuild(string setUp, string provider = "Raft", Action<IServiceCollection>? more = null)
     {
         string[] words = setUp.Split(' ');
-        HostApplicationBuilder builder = TestApplication.Builder(($"{Section}:ProviderType", provider));
+        HostApplicationBuilder builder = TestApplication.Builder(($"{Section}:ProviderType", provider), ("Raft:AllowInMemory", "true"));
         builder.Configuration[$"{Section}:SerializerKey"] = ValueOf("key=");
         builder.Configuration[$"{Section}:EarlierSerializerKey"] = ValueOf("earlier=");
         builder.Logging.AddProvider(Log);
