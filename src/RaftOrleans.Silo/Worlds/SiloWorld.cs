@@ -99,7 +99,12 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         silo.IsLaboratory = true;
         silo.AllowFaults ??= true;
         (silo.Name, silo.Port, silo.GatewayPort) = (_orleans.Name, _orleans.Endpoints.SiloPort, _orleans.Endpoints.GatewayPort);
-        silo.Silos = settings.Cluster.Silos;
+        if (_orleans.IsClustered)
+        {
+            // The default of a lone host must not count as the request to run alone.
+            silo.Silos = settings.Cluster.Silos;
+        }
+
         if (silo.SetsProbes && settings.Raw[SettingKeys.LostAfter] is not { Length: > 0 })
         {
             silo.ProbeTimeout = settings.Cluster.ProbeTimeout;

@@ -65,6 +65,23 @@ public sealed class OneStartTests : IDisposable
         Assert.Matches(message, Assert.Throws<OrleansConfigurationException>(() => _application.Check(lines)).Message);
 
     [Theory]
+    [InlineData("Raft:Members= raft-silo", "Raft:Members")]
+    [InlineData("Raft:Members= raft-silo localhost", "Raft:Members")]
+    [InlineData($"Raft:Members= {RaftStorage} orleans", "Raft:Members")]
+    [InlineData("Raft:Members= localhost lab", "Raft:Members")]
+    [InlineData("Raft:Cluster= raft-silo", "Raft:Cluster")]
+    [InlineData("members storage files", "Raft:Members")]
+    [InlineData("Raft:Secret=only-for-this-test Raft:Zone=east Raft:Silos=3 raft-silo", "Raft:Secret, Raft:Zone, Raft:Silos")]
+    [InlineData("Raft:Self=none Raft:Seat=127.0.0.1:5001 storage", "Raft:Self, Raft:Seat")]
+    public void A_silo_with_the_settings_of_a_cluster_runs_alone_only_on_request(string lines, string keys)
+    {
+        Exception refusal = Assert.Throws<OrleansConfigurationException>(() => _application.Check($"data {lines}"));
+
+        Assert.Matches($@"cluster \({keys}\) .* set Raft:Members, or Raft:Silos=1", refusal.Message);
+        Assert.DoesNotContain("alone", _application.Check($"data {lines} Raft:Silos=1"), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("data memory storage", "Raft is the grain storage 'Default', and replaces another one")]
     [InlineData("data database storage", "Raft is the grain storage 'Default', and replaces another one")]
     [InlineData("data members localhost raft-silo", "Raft is the clustering .* UseLocalhostClustering")]
@@ -76,16 +93,13 @@ public sealed class OneStartTests : IDisposable
     [InlineData("Raft:Name=one tuned raft-silo",
         "Raft:Name is 'one', but the application's code sets SiloOptions.SiloName to 'shop-a', which takes precedence")]
     [InlineData("tuned storage", "MaxMessageBodySize to 4194304, but its Raft groups may send")]
-    [InlineData("data Raft:Members= raft-silo", @"cluster \(Raft:Members\), but Raft:Members names no silo")]
-    [InlineData("data Raft:Members= raft-silo localhost", "Raft:Members names no silo")]
-    [InlineData("data Raft:Secret=only-for-this-test Raft:Zone=east Raft:Silos=3 raft-silo", @"\(Raft:Secret, Raft:Zone, Raft:Silos\)")]
-    [InlineData("data Raft:Self=none Raft:Seat=127.0.0.1:5001 storage", @"\(Raft:Self, Raft:Seat\)")]
     public void Other_conflicts_and_mistyped_options_get_a_warning(string lines, string message) => Assert.Matches(message, _application.Check(lines));
 
     [Theory]
     [InlineData($"data members {RaftStorage} raft-silo storage reminders directory")]
     [InlineData("data storage wrapper")]
-    [InlineData("data Raft:Secret=only-for-this-test Raft:Silos=1 raft-silo")]
+    [InlineData("data raft-silo")]
+    [InlineData("data Raft:Secret=only-for-this-test Raft:Zone=east Raft:Silos=3 own-clustering storage")]
     [InlineData("data Orleans:Name=a Raft:Name=b Orleans:Endpoints:SiloPort=1 raft-silo")]
     public void A_set_up_without_a_conflict_gets_no_warning(string lines) => Assert.DoesNotContain("Raft", _application.Check(lines), StringComparison.Ordinal);
 

@@ -47,7 +47,7 @@ public sealed class StepWatchTests : IDisposable
     [Fact]
     public async Task A_group_that_lacks_silos_is_named_with_the_cause_until_the_silo_stops()
     {
-        using IHost host = Build(static builder => builder.AddRaftSilo(static silo => silo.Silos = 3));
+        using IHost host = Build(static builder => builder.Services.Configure<RaftGrainsOptions>(static raft => raft.Silos = 3));
         await Task.Run(() => host.StartAsync());
         StartStages stages = host.Get<StartStages>();
         await ApplicationCluster.UntilAsync(() => stages.Obstacles.ContainsKey("shop"), "an attempt to create the group");

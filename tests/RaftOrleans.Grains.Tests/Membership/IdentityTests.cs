@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
 using RaftOrleans.Grains.Tests.Typed;
@@ -128,7 +127,7 @@ public sealed class IdentityTests
     }
 
     [Fact]
-    public async Task A_silo_without_its_members_is_refused_with_its_files_and_degraded_without_them()
+    public async Task A_silo_without_its_members_is_refused_with_its_files_and_without_them()
     {
         await using FoundedCluster silos = await StartAsync(founders: 1);
         await silos.StopAsync();
@@ -136,8 +135,7 @@ public sealed class IdentityTests
 
         Assert.Contains("neither Raft:Members nor Raft:Cluster", await RefusalAsync(silos, 0, forgotten), StringComparison.Ordinal);
 
-        await silos.StartAsync(1, [.. forgotten, ("Raft:Silos", "")]);
-        await silos.UntilHealthAsync(1, RaftHealthChecks.Cluster, HealthStatus.Degraded, "(Raft:Members, Raft:Self), but Raft:Members names no silo");
+        Assert.Contains("would run alone", await RefusalAsync(silos, 1, [.. forgotten, ("Raft:Silos", "")]), StringComparison.Ordinal);
     }
 
     private static async Task<FoundedCluster> StartAsync(int founders, params (string, string)[] settings)

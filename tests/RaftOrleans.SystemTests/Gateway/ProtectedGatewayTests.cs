@@ -31,7 +31,7 @@ public sealed class ProtectedGatewayTests : IDisposable
     {
         int gateway = TestPorts.Take(1)[0];
         await using TestProcess host = Programs.StartHost(
-            $"--port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort={gateway}",
+            $"--port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort={gateway} --Raft:Silos=1",
             environment:
             [("RAFT_Raft__Secret", Secret), ("RAFT_Raft__ProtectPorts", "true"), ("Raft__Secret", Secret), ("Raft__Data", "data")]);
         await host.ReadyAsync();

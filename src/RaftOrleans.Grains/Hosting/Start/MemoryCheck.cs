@@ -15,8 +15,8 @@ internal static class MemoryCheck
         bool isApplication = plan.Wishes.Silo || services.GetServices<RequiredMachine>().Any();
 
         // A silo with AddRaftFiles does not read the section into its options.
-        bool isAllowed = plan.Options.AllowInMemory || ValueText.Flag(start.ValueOf(nameof(RaftSiloOptions.AllowInMemory))) == true;
-        if (!plan.HasNodes || !isApplication || plan.Options.IsLaboratory || isAllowed)
+        RaftSiloOptions options = plan.Settings is null ? start.ReadKeys() : plan.Options;
+        if (!plan.HasNodes || !isApplication || options.IsLaboratory || options.AllowInMemory)
         {
             yield break;
         }

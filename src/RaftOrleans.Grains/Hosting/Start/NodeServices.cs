@@ -27,7 +27,6 @@ internal static class NodeServices
         services.TryAddSingleton(SiloLab.Find);
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
         services.AddSingleton<ISiloPart, TrialCall>();
-        services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
         services.AddTransient<IConfigurationValidator, DescriptorWarning>();
         services.AddSingleton<StartStages>().AddSingleton<LateRefusal>().AddFromExisting<ISiloWarnings, StartStages>();
         services.AddSingleton<ClockTimers>();

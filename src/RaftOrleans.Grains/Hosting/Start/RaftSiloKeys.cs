@@ -30,7 +30,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Port = Number($"{Section}:{nameof(options.Port)}") ?? Number("Orleans:Endpoints:SiloPort"),
             GatewayPort = Number($"{Section}:{nameof(options.GatewayPort)}") ?? Number("Orleans:Endpoints:GatewayPort"),
             Silos = Number($"{Section}:{nameof(options.Silos)}") ?? Number("Cluster:Silos"),
-            Cluster = section[nameof(options.Cluster)],
+            Cluster = section[nameof(options.Cluster)] is { Length: > 0 } cluster ? cluster : null,
             Members = RaftClustering.ListOf(section.GetSection(nameof(options.Members))),
             Self = section[nameof(options.Self)],
             Seat = section[nameof(options.Seat)],

@@ -66,9 +66,11 @@ internal sealed class SiloStart
         _registered?.Register(Plan);
     }
 
-    /// <summary>The text of a key in <see cref="Keys"/>; null if it is not set.</summary>
-    public string? ValueOf(string name) =>
-        Array.Find(Keys, setting => setting.Key.Equals($"{SettingNames.Section}:{name}", StringComparison.OrdinalIgnoreCase)).Value;
+    public bool HasKey(string name) =>
+        Array.Exists(Keys, setting => setting.Key.Equals($"{SettingNames.Section}:{name}", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Reads the section for the checks of a plan that ignores it. It may be the application's own, so it has no errors.</summary>
+    public RaftSiloOptions ReadKeys() => new RaftSiloKeys(new ConfigurationBuilder().AddInMemoryCollection(Keys).Build(), []).Read();
 
     /// <summary>Opens the files of the silo, once.</summary>
     /// <returns>Null if it has none.</returns>

@@ -56,7 +56,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
         RequireNone(errors);
 
         // These would only repeat the consequences of an error above. The silo of a test serves no user.
-        RequireNone(isTest ? [] : [.. MemoryCheck.FindErrors(_start, services)]);
+        RequireNone(isTest ? [] : [.. LoneCheck.FindErrors(_start, services), .. MemoryCheck.FindErrors(_start, services)]);
         if (services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId == SettingNames.ClusterName)
         {
             LogClusterId(SettingNames.ClusterName);

@@ -73,7 +73,8 @@ public sealed class ProtectedPortsTests : IDisposable
         {
             OrleansConfigurationException refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(async () =>
             {
-                HostApplicationBuilder builder = TestApplication.Lone(("Raft:ProtectPorts", protect), ("Raft:Secret", secret));
+                HostApplicationBuilder builder =
+                    TestApplication.Lone(("Raft:ProtectPorts", protect), ("Raft:Secret", secret), ("Raft:Silos", "1"));
                 setUp(builder);
                 using IHost host = builder.Build();
                 await host.StartAsync();
