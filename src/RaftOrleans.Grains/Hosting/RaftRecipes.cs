@@ -71,7 +71,7 @@ public static class RaftRecipes
     /// before all sources that were added earlier, and options that are watched (<see cref="IOptionsMonitor{TOptions}"/>) change with them.
     /// </summary>
     /// <remarks>
-    /// The start of the host waits for the values, for <see cref="RaftGroupOptions.Timeout"/> at most. Options keep their last good values if a shared
+    /// Orleans starts first, and all other hosted services wait for the values. Options keep their last good values if a shared
     /// value does not bind or validate; the health check <c>raft configuration values</c> reports that.
     /// </remarks>
     /// <param name="nodes">How many nodes the group has; 1 to 99.</param>
@@ -84,18 +84,18 @@ public static class RaftRecipes
         builder.Services.AddSingleton<IRaftConfiguration>(
             static provider => new RaftConfiguration(provider.GetRequiredKeyedService<GroupClient>(ConfigurationGroup)));
         new GuardedOptions(values).AddTo(builder.Services);
-        bool startsAfterOrleans = builder.Services.Any(static service => service.ServiceType == typeof(IClusterClient));
         builder.Services.AddSingleton(provider => new ConfigurationWatcher(
             provider.GetRequiredService<IRaftGroups>(),
             provider.GetRequiredKeyedService<GroupClient>(ConfigurationGroup),
             values,
             provider.GetRequiredService<GuardedOptions>(),
-            provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout,
-            startsAfterOrleans,
+            stop => provider.GetService<StartRestore>()?.IsPendingAsync(stop) ?? Task.FromResult(false),
             provider.GetClock(),
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
-        builder.Services.AddHostedService(static provider => provider.GetRequiredService<ConfigurationWatcher>());
-        builder.Services.AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
+        ConfigurationOrder.AddWatcherTo(builder.Services);
+        builder.Services.AddOptions<HostOptions>().Validate(
+            static host => !host.ServicesStartConcurrently,
+            $"{nameof(HostOptions.ServicesStartConcurrently)} would start hosted services without the shared configuration; turn it off");
         builder.Services.AddHealthChecks().AddCheck<ConfigurationWatcher>("raft configuration values");
         return builder;
     }

@@ -59,7 +59,7 @@ internal static class SiloSteps
 
     /// <summary>The cluster may need this silo to recover. A later finding stops the application.</summary>
     public static readonly SiloStep Checks = Start(Active, "for the checks of its filters, version and groups", seconds: 10);
-    public static readonly SiloStep Serving = Start(Active + 1, "for the shared configuration");
+    public static readonly SiloStep Serving = Start(Active + 1, "for the last step of its start");
     public static readonly SiloStep Started = Start(Last, waits: null);
 
     // The stop, while the silo is active.

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Providers;
@@ -14,8 +15,13 @@ namespace RaftOrleans.Grains.Tests.Recipes;
 public sealed class RaftConfigurationTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
+    private readonly WatchedLog _log = new();
 
-    public void Dispose() => _directory.Dispose();
+    public void Dispose()
+    {
+        _directory.Dispose();
+        _log.Dispose();
+    }
 
     [Fact]
     public async Task Options_follow_the_values_and_neither_a_bad_one_nor_a_callback_stops_the_host()
@@ -67,7 +73,7 @@ public sealed class RaftConfigurationTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_a_majority_the_host_starts_after_the_timeout_and_gets_the_values_later()
+    public async Task Without_a_majority_the_silo_starts_and_hosted_services_wait()
     {
         using (IHost first = await StartAsync())
         {
@@ -76,25 +82,79 @@ public sealed class RaftConfigurationTests : IDisposable
             await first.StopAsync();
         }
 
-        using IHost host = await StartAsync(timeout: TimeSpan.FromMilliseconds(300));
+        using IHost host = Build();
+        Task start = host.StartAsync();
 
-        Assert.Equal(5, host.Get<Reader>().Seats);
-        await UntilHealthAsync(host, HealthStatus.Degraded, "have not arrived");
+        await _log.UntilAsync("waits for the shared configuration");
+        Assert.Equal((false, 0), (start.IsCompleted, host.Get<Reader>().Seats));
         await GroupOf(host).RestartAsync(NodeId.Of(1));
-        await UntilHealthAsync(host, HealthStatus.Healthy, "");
-        Assert.Equal("10", host.Get<IConfiguration>()["Limits:Seats"]);
+        await start.WaitAsync(TestGroup.Patience);
+        Assert.Equal(10, host.Get<Reader>().Seats);
         await host.StopAsync();
 
         static ILabGroup GroupOf(IHost host) => host.Get<SiloLab>().Lab.Group(RaftRecipes.ConfigurationGroup);
     }
 
     [Fact]
+    public async Task Hosted_services_wait_for_a_restore_at_the_first_start()
+    {
+        string backup = _directory.At("shop.backup");
+        using (IHost first = await StartAsync())
+        {
+            await first.Get<IRaftConfiguration>().SetAsync("Limits:Seats", 10);
+            await first.Get<IRaftBackup>().SaveAsync(backup);
+            await first.StopAsync();
+        }
+
+        using IHost host = await StartAsync(("Raft:Data", _directory.At("empty")), ("Raft:Backup:Restore", backup));
+
+        Assert.Equal(10, host.Get<Reader>().Seats);
+        await host.StopAsync();
+    }
+
+    [Fact]
     public async Task The_first_silo_of_a_new_cluster_does_not_wait_for_the_others()
     {
-        using IHost host = await StartAsync(timeout: TimeSpan.FromHours(1), silos: 3).WaitAsync(TestGroup.Patience);
+        using IHost host = await StartAsync(("Raft:Cluster", _directory.At("cluster")), ("Raft:Silos", "3")).WaitAsync(TestGroup.Patience);
 
         Assert.Empty(await host.Get<IRaftGroups>().GetGroupsAsync());
         await host.StopAsync();
+    }
+
+    [Theory]
+    [InlineData("service configuration silo")]
+    [InlineData("silo service configuration")]
+    [InlineData("configuration service client")]
+    [InlineData("service client configuration")]
+    public void Orleans_starts_first_and_the_services_last_in_every_order_of_the_lines(string lines)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone();
+        foreach (string line in lines.Split(' '))
+        {
+            _ = line switch
+            {
+                "service" => (object)builder.Services.AddHostedService<Reader>(),
+                "configuration" => builder.AddRaftConfiguration(),
+                "silo" => builder.AddRaftSilo(),
+                _ => builder.UseOrleansClient(static client => client.UseLocalhostClustering(TestPorts.Take(1)[0]).AddRaftGrains()),
+            };
+        }
+
+        using IHost host = builder.Build();
+        Type[] started = [.. host.Get<IEnumerable<IHostedService>>().Select(static service => service.GetType())];
+
+        Type[] before = started[..Array.IndexOf(started, typeof(ConfigurationWatcher))];
+        Assert.NotEmpty(before);
+        Assert.Equal(started.Where(OrleansCode.Declares), before);
+    }
+
+    [Fact]
+    public void Services_that_would_start_concurrently_are_refused()
+    {
+        HostApplicationBuilder builder = TestApplication.Lone();
+        builder.AddRaftSilo().AddRaftConfiguration().Services.Configure<HostOptions>(static host => host.ServicesStartConcurrently = true);
+
+        Assert.Matches("ServicesStartConcurrently", Assert.Throws<OptionsValidationException>(builder.Build).Message);
     }
 
     private static async Task<HealthReportEntry> HealthAsync(IHost host) =>
@@ -106,18 +166,23 @@ public sealed class RaftConfigurationTests : IDisposable
             TestGroup.Patience),
         (await HealthAsync(host)).Description);
 
-    private async Task<IHost> StartAsync(TimeSpan? timeout = null, int silos = 1)
+    private async Task<IHost> StartAsync(params (string, string)[] settings)
     {
-        HostApplicationBuilder builder = TestApplication.Lone(
-            ("Raft:Data", _directory.Path), ("Raft:AllowFaults", "true"), ("Raft:Silos", $"{silos}"), ("Limits:Seats", "5"));
-        builder.AddRaftSilo();
-        builder.Services.AddSingleton<Reader>().AddHostedService(static services => services.GetRequiredService<Reader>());
-        builder.AddRaftConfiguration(nodes: 1);
-        builder.Services.AddOptions<Limits>().BindConfiguration("Limits").Validate(static limits => limits.Seats > 0, "too few").ValidateOnStart();
-        builder.Services.Configure<RaftGroupOptions>(options => options.Timeout = timeout ?? options.Timeout);
-        IHost host = builder.Build();
+        IHost host = Build(settings);
         await host.StartAsync();
         return host;
+    }
+
+    private IHost Build(params (string, string)[] settings)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone(
+            [("Raft:Data", _directory.At("data")), ("Raft:AllowFaults", "true"), ("Limits:Seats", "5"), .. settings]);
+        builder.Logging.AddProvider(_log);
+        builder.Services.AddSingleton<Reader>().AddHostedService(static services => services.GetRequiredService<Reader>());
+        builder.AddRaftSilo();
+        builder.AddRaftConfiguration(nodes: 1);
+        builder.Services.AddOptions<Limits>().BindConfiguration("Limits").Validate(static limits => limits.Seats > 0, "too few").ValidateOnStart();
+        return builder.Build();
     }
 
     private sealed class Limits

@@ -5,13 +5,17 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Follows the group, and gives each new state of it to the configuration. No failure stops it.</summary>
-/// <remarks>The start of the host waits for the first values at the earliest point where Orleans can call the group.</remarks>
-/// <param name="timeout">How long the start waits.</param>
-/// <param name="startsAfterOrleans">Whether Orleans' hosted service was registered first.</param>
+/// <remarks>Its start waits for the first values without a limit. The silo runs by then, because their majority may need it.</remarks>
+/// <param name="isRestoring">Whether a restore at the first start may still bring the values.</param>
 internal sealed partial class ConfigurationWatcher(
-    IRaftGroups groups, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans,
-    TimeProvider time, ILogger logger)
-    : IHostedLifecycleService, ISiloPart, IHealthCheck, IDisposable
+    IRaftGroups groups,
+    GroupClient client,
+    GroupConfigurationProvider provider,
+    GuardedOptions options,
+    Func<CancellationToken, Task<bool>> isRestoring,
+    TimeProvider time,
+    ILogger logger)
+    : IHostedService, IHealthCheck, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -21,25 +25,27 @@ internal sealed partial class ConfigurationWatcher(
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly Lock _lock = new();
-    private Task? _starting;
     private Task _watching = Task.CompletedTask;
     private volatile string? _problem = "the shared values have not arrived yet";
 
-    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Serving, BeginAsync);
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        options.Rejected = LogRejected;
+        _watching = Task.Run(() => WatchAsync(_stop.Token), CancellationToken.None);
+        StartProgress progress = new(_logger, time);
+        while (!await _ready.Task.EndsWithinAsync(RetryAfter, time, CancellationToken.None).WaitAsync(cancellationToken))
+        {
+            progress.Waits("for the shared configuration; its group needs a majority of its nodes, and a restore must end first");
+        }
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+        await _ready.Task;
+    }
 
-    public Task StartAsync(CancellationToken cancellationToken) => startsAfterOrleans ? BeginAsync(cancellationToken) : Task.CompletedTask;
-
-    public Task StartedAsync(CancellationToken cancellationToken) => BeginAsync(cancellationToken);
-
-    public Task StoppingAsync(CancellationToken cancellationToken) => _stop.CancelAsync();
-
-    public async Task StopAsync(CancellationToken cancellationToken) =>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await _stop.CancelAsync();
         await _watching.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
 
     /// <remarks>The container calls this once for each registration, and also if the host was not stopped.</remarks>
     public void Dispose() => _stop.Cancel();
@@ -49,34 +55,6 @@ internal sealed partial class ConfigurationWatcher(
         // Never unhealthy: all silos have the same values, and a restart does not repair them.
         string problems = Diagnostic.All(options.Problems.Prepend(_problem).OfType<string>());
         return Task.FromResult(problems.Length == 0 ? HealthCheckResult.Healthy("the shared values are in use") : HealthCheckResult.Degraded(problems));
-    }
-
-    private Task BeginAsync(CancellationToken cancellation)
-    {
-        lock (_lock)
-        {
-            if (_starting is null)
-            {
-                options.Rejected = LogRejected;
-                _watching = Task.Run(() => WatchAsync(_stop.Token), CancellationToken.None);
-                _starting = WaitForValuesAsync(cancellation);
-            }
-
-            return _starting;
-        }
-    }
-
-    private async Task WaitForValuesAsync(CancellationToken cancellation)
-    {
-        try
-        {
-            await _ready.Task.WaitAsync(timeout, time, cancellation);
-        }
-        catch (TimeoutException)
-        {
-            // The silos that complete the majority may start only after this one.
-            LogLate(timeout.TotalSeconds);
-        }
     }
 
     private async Task WatchAsync(CancellationToken stop)
@@ -99,11 +77,16 @@ internal sealed partial class ConfigurationWatcher(
             }
         }
 
-        _ready.TrySetResult();
+        _ready.TrySetCanceled(stop);
     }
 
     private async Task FollowAsync(CancellationToken stop)
     {
+        while (!_ready.Task.IsCompleted && await isRestoring(stop))
+        {
+            await Task.Delay(RetryAfter, time, stop);
+        }
+
         try
         {
             // An Orleans client cannot refer to a grain before it has connected.
@@ -157,9 +140,4 @@ internal sealed partial class ConfigurationWatcher(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The shared configuration cannot be read; the next attempt follows")]
     private partial void LogNotRead(Exception failure);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The shared configuration has not arrived within {Seconds} s, so the host starts without it; its group needs a majority of its nodes")]
-    private partial void LogLate(double seconds);
 }
