@@ -16,7 +16,6 @@ x-settings: &settings
   RAFT_Http__Token: ${RAFT_TOKEN:?see the first lines of compose.postgresql.yaml}
   RAFT_NodePorts: "off"
   RAFT_Raft__Secret: ${RAFT_SECRET:?add a line with RAFT_SECRET= and at least 16 random characters to .env}
-  RAFT_Raft__ProtectPorts: "true"
   RAFT_Cluster__Silos: "3"
   RAFT_Storage__Provider: Grain:disks
   # .NET's images have no Kerberos library, whose absence Npgsql would report as an error.

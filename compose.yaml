@@ -15,7 +15,6 @@ x-settings: &settings
   RAFT_NodePorts: "off"
   RAFT_Raft__Members: silo-1:11110,silo-2:11110,silo-3:11110
   RAFT_Raft__Secret: ${RAFT_SECRET:?see the first lines of compose.yaml}
-  RAFT_Raft__ProtectPorts: "true"
   RAFT_Raft__Data: /data
 
 services:

@@ -3,6 +3,7 @@
 #   eng/upgrade.sh <old commit> <new commit> [options of the rehearsal, such as --logs <directory>]
 #   eng/upgrade.sh <old commit> <new commit> --only-build    builds the programs, which stay in artifacts/upgrade for later runs
 # In place of the new commit, 'built' takes the last debug build of bench/RaftOrleans.SideBySide. --one-way leaves out the way back.
+# With --open-ports, the old silos have a secret and open ports; the steps of the changelog then end with protected ones.
 # It exits with 1 if a typed command fails, a write is lost or doubled, or the history is not linearizable. The driver is that of the new commit.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

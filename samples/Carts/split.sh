@@ -10,7 +10,6 @@ carts=$(seq 12)
 ended="ends its [1-9][0-9]* activations"
 
 export Orleans__Clustering__ProviderType=Raft Orleans__Clustering__Secret="a secret for three hosts" Orleans__GrainDirectory__Default__ProviderType=Raft
-export Raft__ProtectPorts=true
 for host in 1 2 3; do export "Orleans__Clustering__Members__$((host - 1))=$(address "$host"):11110"; done
 
 [ -f "$folder/Carts.dll" ] || fail "$folder/Carts.dll is missing: dotnet build samples/Carts"

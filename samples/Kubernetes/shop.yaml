@@ -90,7 +90,6 @@ spec:
             - name: Raft__Secret
               valueFrom:
                 secretKeyRef: { name: shop, key: raft-secret }
-            - { name: Raft__ProtectPorts, value: "true" }
             - { name: Raft__Members, value: "shop-0.shop-silos:11110,shop-1.shop-silos:11110,shop-2.shop-silos:11110" }
             - { name: Raft__Data, value: /data/raft }
             - { name: Logging__LogLevel__Microsoft.AspNetCore, value: Warning }

@@ -7,7 +7,7 @@ source samples/ThreeHosts/hosts.sh
 program=artifacts/bin/Tickets/debug/Tickets.dll
 
 # Every host gets the same settings, and finds out by its address which of the members it is. Real hosts also have names of their own.
-export Raft__Secret="a secret for three hosts" Raft__ProtectPorts=true
+export Raft__Secret="a secret for three hosts"
 start() {
   start_silo "$1" "$program" --Raft:Members:0="$(address 1):11110" --Raft:Members:1="$(address 2):11110" --Raft:Members:2="$(address 3):11110"
 }

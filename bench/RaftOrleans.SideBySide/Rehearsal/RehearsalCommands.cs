@@ -11,6 +11,7 @@ internal static class RehearsalCommands
         Option<int> rounds = Number("--rounds", "How often each silo restarts", 5, 1, 99);
         Option<DirectoryInfo> old = new Option<DirectoryInfo>("--old") { Description = "The build of this program that the silos run first.", Required = true }.AcceptExistingOnly();
         Option<bool> oneWay = new("--one-way") { Description = "Leaves out the way back and the second way forward." };
+        Option<bool> openPorts = new("--open-ports") { Description = "The old silos have a secret and open ports, and end protected." };
         Option<int> disasters = Number("--rounds", "How many clusters are destroyed", 20, 1, 99);
         Option<int[]> sizes = new("--megabytes") { Description = "The size of the grain states; repeat it for several.", DefaultValueFactory = _ => [100, 1_000] };
         Option<int> many = Number("--states", "The number of states of 1 KB", 5_000_000, 1_000, 100_000_000);
@@ -24,9 +25,10 @@ internal static class RehearsalCommands
             Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
                 (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
             Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50,
-                [old, oneWay],
+                [old, oneWay, openPorts],
                 (parsed, workspace, setup) =>
-                    UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName, parsed.GetValue(oneWay))),
+                    UpgradeScenario.RunAsync(
+                        workspace, setup, parsed.GetRequiredValue(old).FullName, parsed.GetValue(oneWay), parsed.GetValue(openPorts))),
             Scenario("restart", "Compares restarts of three silos with their first start, while every group has waiting callers.", [counts],
                 (parsed, workspace, setup) => RestartScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(counts))),
             Scenario("backup", "Saves three silos during transactions, destroys them, and restores the backup on five.", [disasters],

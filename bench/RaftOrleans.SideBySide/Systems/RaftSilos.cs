@@ -22,8 +22,8 @@ internal sealed class RaftSilos(Workspace workspace, string name, Role role, Ele
             $"--Raft:HeartbeatInterval={election.Heartbeat}ms",
         ];
 
-        // Founders need one unless they are on loopback.
-        string[] secret = MemberNetwork.Exists ? [$"--Raft:Secret={Guid.NewGuid():N}"] : [];
+        // Founders need one unless they are on loopback. The other ports stay open, as those of the systems beside them do.
+        string[] secret = MemberNetwork.Exists ? [$"--Raft:Secret={Guid.NewGuid():N}", "--Raft:ProtectPorts=false"] : [];
         await StartSilosAsync(role, silo =>
         [
             $"--Raft:Name={SiloTarget.NamePrefix}{silo}",

@@ -78,7 +78,7 @@ internal sealed class GatewayCredentials
         _distrust is { } distrust ? (distrust, "give the authority that has signed it with --tls-ca, and its name with --tls-name")
         : failure.GetBaseException() is not AuthenticationException refusal ? null
         : _secret is null ? ("the silo requires the secret", "give its Raft:Secret in RAFT_SECRET or with --secret-file")
-        : (refusal.Message, "give the silo's Raft:Secret if it has Raft:ProtectPorts=true, and no secret otherwise");
+        : (refusal.Message, "give the silo's Raft:Secret, or no secret if it has none or has Raft:ProtectPorts=false");
 
     private static string? Distrust(string name, X509Chain? chain, SslPolicyErrors errors) => errors switch
     {

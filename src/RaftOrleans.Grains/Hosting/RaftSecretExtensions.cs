@@ -3,7 +3,7 @@ using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 
-/// <summary>Protects Orleans' connections with the secret of the cluster, as the settings <c>Raft:ProtectPorts</c> and <c>Raft:Secret</c> do.</summary>
+/// <summary>Protects Orleans' connections with the secret of the cluster, as the setting <c>Raft:Secret</c> does.</summary>
 public static class RaftSecretExtensions
 {
     /// <summary>Encrypts the silo port and the gateway port, and accepts only silos and clients that prove the same secret.</summary>
@@ -29,6 +29,6 @@ public static class RaftSecretExtensions
     private static void TurnOn(IServiceCollection services, string secret)
     {
         ArgumentNullException.ThrowIfNull(secret);
-        services.PostConfigure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (true, secret));
+        services.PostConfigure<PortProtection>(ports => (ports.IsWanted, ports.Secret) = (true, secret));
     }
 }

@@ -51,6 +51,18 @@ internal sealed partial class DirectDialer(
         }
     }
 
+    /// <summary>Connects, passes the handshakes of all middleware, and closes the connection.</summary>
+    /// <exception cref="OpenPortException">This silo uses the secret, and the other does not.</exception>
+    public async Task ShakeHandsAsync(SiloAddress silo, CancellationToken end)
+    {
+        if (_transport is { } transport)
+        {
+            await using ConnectionContext connection = await ConnectAsync(transport, silo, end);
+            await using CancellationTokenRegistration abort = end.Register(connection.Abort);
+            await UseAsync(connection, static _ => Task.CompletedTask);
+        }
+    }
+
     public void Forget(SiloLink link)
     {
         link.Route.Use(null);
@@ -74,20 +86,27 @@ internal sealed partial class DirectDialer(
         }
     }
 
+    private async Task<ConnectionContext> ConnectAsync(IConnectionFactory transport, SiloAddress silo, CancellationToken end) => UsesSockets
+        ? await ReceivingSocket.ConnectAsync(silo.Endpoint, end)
+        : await transport.ConnectAsync(silo.Endpoint, end);
+
+    private Task UseAsync(ConnectionContext connection, Func<ConnectionContext, Task> use)
+    {
+        ConnectionBuilder builder = new(services);
+        ((SiloConnectionOptions.ISiloConnectionBuilderOptions)options.Value).ConfigureSiloOutboundBuilder(builder);
+        return builder.Run(use).Build()(connection);
+    }
+
     private async Task RunAsync(IConnectionFactory transport, SiloLink link, DirectLine line, CancellationToken stop)
     {
         try
         {
             using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(stop, line.Closed);
-            await using ConnectionContext connection = UsesSockets
-                ? await ReceivingSocket.ConnectAsync(link.Address.Endpoint, end.Token)
-                : await transport.ConnectAsync(link.Address.Endpoint, end.Token);
+            await using ConnectionContext connection = await ConnectAsync(transport, link.Address, end.Token);
             await using CancellationTokenRegistration abort = end.Token.Register(connection.Abort);
             line.State = LineState.Connected;
             link.Connected();
-            ConnectionBuilder builder = new(services);
-            ((SiloConnectionOptions.ISiloConnectionBuilderOptions)options.Value).ConfigureSiloOutboundBuilder(builder);
-            await builder.Run(secured => ReceiveAsync(secured.Transport, link, line, end.Token)).Build()(connection);
+            await UseAsync(connection, secured => ReceiveAsync(secured.Transport, link, line, end.Token));
         }
         catch (Exception failure)
         {

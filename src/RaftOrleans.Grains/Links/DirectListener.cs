@@ -63,8 +63,11 @@ internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle s
         PipeReader input = connection.Transport.Input;
         ReadResult first = await input.ReadAtLeastAsync(sizeof(int));
         bool isDirect = DirectRecords.PeekKind(first.Buffer) == DirectRecords.Kind.Hello;
+
+        // Orleans would warn of a connection that ends after its handshake, as that of a starting silo does.
+        bool hasEnded = first.IsCanceled || first.Buffer.IsEmpty;
         input.AdvanceTo(first.Buffer.Start);
-        if (!first.IsCanceled)
+        if (!hasEnded)
         {
             await (isDirect ? builder.ApplicationServices.GetRequiredService<DirectListener>().ServeAsync(connection) : next(connection));
         }

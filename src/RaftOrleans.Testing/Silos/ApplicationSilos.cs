@@ -30,12 +30,13 @@ internal sealed class ApplicationSilos : FoundedCluster
     {
         ClusterOptions ids = Any.Services.GetRequiredService<IOptions<ClusterOptions>>().Value;
         PortProtection protection = Any.Services.GetRequiredService<IOptions<PortProtection>>().Value;
+        string? secret = protection.Secret ?? Any.Services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value.Secret;
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddSingleton<IHostLifetime, TestLifetime>();
         builder.UseOrleansClient(client =>
         {
             client.Configure<ClientConnectionOptions>(own => own.ConfigureConnection(new CutMiddleware(Network, NetworkEnd.Outside).AddTo));
-            client.AddRaftGrains().Configure<PortProtection>(own => (own.IsOn, own.Secret) = (protection.IsOn, protection.Secret));
+            client.AddRaftGrains().Configure<PortProtection>(own => (own.IsWanted, own.Secret) = (protection.IsWanted, secret));
             _setup.Configure(client);
             client.AddOutgoingGrainCallFilter(new MajorityHint(Membership));
             WorkCall.AddToClient(client.Services);

@@ -31,8 +31,10 @@ public class DirectConnectionTests(ThreeSilos silos)
     }
 
     /// <summary>The listener runs behind TLS, so an end that bypassed it would never be understood. TestingHost has no sockets, so these silos are real.</summary>
-    [Fact]
-    public async Task The_TLS_of_an_application_covers_direct_connections()
+    [Theory]
+    [InlineData(null)]
+    [InlineData("a secret inside that TLS")]
+    public async Task The_TLS_of_an_application_covers_direct_connections(string? secret)
     {
         TlsOptions tls = new()
         {
@@ -62,6 +64,7 @@ public class DirectConnectionTests(ThreeSilos silos)
         Task<IHost> StartAsync(int port) => new HostBuilder().UseOrleans(silo => silo
             .UseLocalhostClustering(port, gatewayPort: 0, new IPEndPoint(IPAddress.Loopback, ports[0]))
             .AddRaftGrains()
+            .Configure<PortProtection>(protection => protection.Secret = secret)
             .Configure<SiloConnectionOptions>(connections =>
             {
                 connections.ConfigureSiloInboundConnection(builder => builder.UseServerTls(tls));

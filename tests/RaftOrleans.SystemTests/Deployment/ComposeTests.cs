@@ -108,7 +108,6 @@ public sealed partial class ComposeTests
         {
             // The host is ready when its group has a leader, and it creates the group when all three silos are there.
             Assert.Equal(3, (await Task.WhenAll(silos.Select(static silo => silo.ReadyAsync()))).Length);
-            Assert.All(silos, static silo => Assert.DoesNotContain("without protection", silo.Errors, StringComparison.Ordinal));
             await check(network);
         }
         finally

@@ -33,7 +33,7 @@ public sealed class ProtectedGatewayTests : IDisposable
         await using TestProcess host = Programs.StartHost(
             $"--port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort={gateway} --Raft:Silos=1",
             environment:
-            [("RAFT_Raft__Secret", Secret), ("RAFT_Raft__ProtectPorts", "true"), ("Raft__Secret", Secret), ("Raft__Data", "data")]);
+            [("RAFT_Raft__Secret", Secret), ("Raft__Secret", Secret), ("Raft__Data", "data")]);
         await host.ReadyAsync();
         string[] groups = ["groups", "--gateway", $"127.0.0.1:{gateway}", "--timeout", "1m"];
 

@@ -150,7 +150,7 @@ internal sealed class RegisterCluster : IAsyncDisposable
         string members = string.Join(' ', Enumerable.Range(0, TestHosts.Count).Select(member => $"--Raft:Members:{member}={TestHosts.AddressOf(member)}:11110"));
         string arguments =
             $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={DataOf(host)} {members} {_settings}"
-            + " --Raft:Secret=a-secret-for-three-hosts --Raft:ProtectPorts=true --Logging:LogLevel:Default=Warning"
+            + " --Raft:Secret=a-secret-for-three-hosts --Logging:LogLevel:Default=Warning"
             + " --Orleans:GrainStorage:Default:ProviderType=Raft"
             + (HasRaftDirectory ? " --Orleans:GrainDirectory:Default:ProviderType=Raft" : "");
         _silos[host] = new TestProcess([.. Hosts.Enter(host), .. Programs.Command("RaftOrleans.RegisterSilo", arguments)]);

@@ -30,6 +30,9 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
     /// <summary>Replaces the engine of the settings from the next start on.</summary>
     public string? Engine { get; set; }
 
+    /// <summary>Replaces <c>Raft:ProtectPorts</c> from the next start on. An empty text removes it.</summary>
+    public string? ProtectPorts { get; set; }
+
     public IReadOnlyList<Life> Lives => _lives;
 
     public bool IsUp => _latest is { HasStarted: true, StoppedAt: null };
@@ -43,6 +46,7 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
         string program = Path.Combine(Binaries, typeof(Silo).Assembly.GetName().Name!);
         string[] command = [program, SiloProgram.Verb, $"--Raft:Name={name}", $"--Raft:Data={Data}", $"--Journal={journal}", .. settings];
         command = Engine is null ? command : [.. command, $"--Raft:Engine={Engine}"];
+        command = ProtectPorts is null ? command : [.. command, $"--Raft:ProtectPorts={ProtectPorts}"];
         Life life = new(new Worker(processes.Workspace.Start(label, processes.Home, command, isRead: true)), journal);
         _lives.Add(_latest = life);
         await life.Worker.SendAsync<Verdict>(new Order(Question.Health, [RaftHealthChecks.Ready]), StartTimeout);

@@ -11,16 +11,22 @@ internal sealed class UpgradeScenario(Cluster cluster, Findings findings, string
     private readonly List<string[]> _steps = [];
 
     /// <remarks>The new build is in <see cref="Setup.Binaries"/>.</remarks>
-    public static async Task RunAsync(Workspace workspace, Setup setup, string oldBuild, bool isOneWay)
+    public static async Task RunAsync(Workspace workspace, Setup setup, string oldBuild, bool isOneWay, bool hasOpenPorts)
     {
         Findings findings = new(workspace);
-        using Cluster cluster = await Cluster.StartOnRaftAsync(workspace, setup with { Binaries = oldBuild });
+        string[] settings = hasOpenPorts ? [.. setup.Settings, "Raft:ProtectPorts="] : setup.Settings;
+        using Cluster cluster = await Cluster.StartOnRaftAsync(workspace, setup with { Binaries = oldBuild, Settings = settings });
         UpgradeScenario scenario = new(cluster, findings, oldBuild, setup.Binaries);
         CounterHistory history = new(setup.Groups);
-        Task operating = scenario.OperateAsync(isOneWay);
+        Task operating = scenario.OperateAsync(isOneWay, hasOpenPorts);
         findings.Add(await history.ReadAsync(cluster, operating));
         await operating;
         await Task.WhenAll(cluster.Up.Select(static silo => silo.TellAsync(Question.StopLoad)));
+        if (hasOpenPorts)
+        {
+            await scenario.ProtectAsync();
+        }
+
         Ledger ledger = new(cluster);
         findings.Add(await ledger.ReadBackAsync(cluster.Up[0]));
         await cluster.KillAllAsync();
@@ -42,9 +48,14 @@ internal sealed class UpgradeScenario(Cluster cluster, Findings findings, string
 
     private static bool IsCommand(CallRecord call) => call.Kind is CallKind.Command;
 
-    private async Task OperateAsync(bool isOneWay)
+    private async Task OperateAsync(bool isOneWay, bool hasOpenPorts)
     {
         ClusterReport first = await NoteAsync("old");
+        if (hasOpenPorts)
+        {
+            await StayOpenAsync(cluster.Silos[0]);
+        }
+
         ClusterReport upgraded = await RollAsync("new", newBuild, first.ActiveVersion);
         if (!isOneWay)
         {
@@ -95,6 +106,29 @@ internal sealed class UpgradeScenario(Cluster cluster, Findings findings, string
 
         silo.Binaries = newBuild;
         await cluster.JoinAsync(silo);
+    }
+
+    /// <summary>Forgets the step of the changelog once, and then takes it.</summary>
+    private async Task StayOpenAsync(Silo silo)
+    {
+        await StopAsync(silo);
+        silo.Binaries = newBuild;
+        if (await silo.StartInVainAsync() is not { } log || !log.Contains("ProtectPorts=false for a rolling", StringComparison.Ordinal))
+        {
+            findings.Add("A protected silo has met the open cluster, and has not named the line for a rolling upgrade.");
+        }
+
+        cluster.Silos.ToList().ForEach(static each => each.ProtectPorts = "false");
+        await cluster.JoinAsync(silo);
+    }
+
+    /// <summary>One silo demands protection, so the cluster forms only if the secret alone protects the others.</summary>
+    private async Task ProtectAsync()
+    {
+        cluster.Silos.ToList().ForEach(static silo => silo.ProtectPorts = "");
+        cluster.Silos[0].ProtectPorts = "true";
+        await cluster.RestartAllAsync();
+        await NoteAsync("full stop, protected");
     }
 
     private async Task StopAsync(Silo silo)

@@ -41,6 +41,7 @@ internal static class SiloSteps
     // Orleans listens, and joins its cluster.
     public static readonly SiloStep Runtime = Start(RuntimeInitialize, "for the start of Orleans' runtime");
     public static readonly SiloStep GrainServices = Start(RuntimeGrainServices, "for the list of silos, or for the table of reminders");
+    public static readonly SiloStep OpenCluster = Start(AfterRuntimeGrainServices - 2, "for its handshake with an active silo");
     public static readonly SiloStep TurnToJoin = Start(AfterRuntimeGrainServices - 1, "for its turn to join");
     public static readonly SiloStep Join =
         Start(AfterRuntimeGrainServices, "until it is in the list of silos; Orleans logs each failure at level Debug");

@@ -104,14 +104,14 @@ public sealed class RaftSiloOptions
     /// </summary>
     public bool AllowFounding { get; set; } = true;
 
-    /// <summary>A secret that all silos share. Members on other machines need it.</summary>
+    /// <summary>A secret that all silos and clients share, and that protects every port. Members on other machines need it.</summary>
     public string? Secret { get; set; }
 
     /// <summary>
     /// Whether <see cref="Secret"/> also encrypts and authenticates <see cref="Port"/> and <see cref="GatewayPort"/>. All silos and clients must
-    /// agree on it. Default: false; a silo that listens beyond loopback then logs a warning.
+    /// agree on it. Default: true if there is a secret. Only false lets a silo listen beyond loopback without a secret or its own TLS.
     /// </summary>
-    public bool ProtectPorts { get; set; }
+    public bool? ProtectPorts { get; set; }
 
     /// <summary>
     /// Whether the silo accepts the faults of the laboratory, such as crashes and partitions, from clients and from the console. Default: only in

@@ -57,6 +57,7 @@ internal static class NodeServices
         services.AddSingleton<LinkCalls>();
         services.AddSingleton<DirectDialer>();
         PortProtection.AddTo(silo);
+        services.AddSingleton<ISiloPart, OpenClusterCheck>();
         DirectListener.AddTo(services);
         OrleansConnections.AddTo(services);
         services.AddSingleton<SiloLoad>();

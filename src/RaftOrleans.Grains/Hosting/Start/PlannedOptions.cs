@@ -31,7 +31,7 @@ internal static class PlannedOptions
         }
 
         SiloIdentity.AddTo(silo, plan, settings);
-        services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (options.ProtectPorts, options.Secret));
+        services.Configure<PortProtection>(ports => (ports.IsWanted, ports.Secret) = (options.ProtectPorts, options.Secret));
         silo.DeclareLostAfter(options);
         if (plan.Wishes.Silo || options.AllowFaults is not null)
         {

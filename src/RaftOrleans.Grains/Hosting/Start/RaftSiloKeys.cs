@@ -36,7 +36,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Seat = section[nameof(options.Seat)],
             Listen = section[nameof(options.Listen)] is { Length: > 0 } listen ? listen : null,
             Secret = ReadSecret(section),
-            ProtectPorts = Value<bool>(PortProtection.Setting, ValueText.Flag, "true or false") ?? false,
+            ProtectPorts = Value<bool>(PortProtection.Setting, ValueText.Flag, "true or false"),
             AllowFaults = Value<bool>(FaultGate.Setting, ValueText.Flag, "true or false"),
             AllowReplacedProviders =
                 Value<bool>($"{Section}:{nameof(options.AllowReplacedProviders)}", ValueText.Flag, "true or false") ?? false,

@@ -10,7 +10,8 @@ namespace RaftOrleans.Grains;
 internal sealed partial class StartCheck(IServiceCollection registered, IServiceProvider services) : IConfigurationValidator
 {
     /// <summary>Without these, a silo would run in memory, alone or unprotected.</summary>
-    private static readonly string[] VitalKeys = ["Raft:Data", "Raft:Members", "Raft:Members:0", "Raft:Cluster", PortProtection.Setting];
+    private static readonly string[] VitalKeys =
+        ["Raft:Data", "Raft:Members", "Raft:Members:0", "Raft:Cluster", "Raft:Secret", "Raft:SecretFile", PortProtection.Setting];
 
     private readonly SiloStart _start = services.GetRequiredService<SiloStart>();
     private readonly ILogger _logger = new GuardedLogger(services.GetRequiredService<ILogger<StartCheck>>());

@@ -10,8 +10,8 @@ namespace RaftOrleans.Grains;
 /// <summary>The calling end of the handshake of <see cref="PortListener"/>. A refusal is an <see cref="AuthenticationException"/> that names the cause.</summary>
 internal sealed class PortCaller(PortSecret secret, RejectionLog log, [Clock] TimeProvider time)
 {
-    private const string CallerHasNone = $"the silo requires the secret, but {PortProtection.Setting} is off here";
-    private const string ListenerHasNone = $"the silo does not use the secret: {PortProtection.Setting} is off there";
+    private const string CallerHasNone =
+        $"the silo requires the secret, but {PortProtection.SecretSetting} is not set here, or {PortProtection.Setting} is false";
 
     private static readonly TlsOptions Tls = new()
     {
@@ -51,9 +51,9 @@ internal sealed class PortCaller(PortSecret secret, RejectionLog log, [Clock] Ti
             case Opening.Closed:
                 throw new IOException("the other end closed the connection before the handshake");
             case Opening.Unprotected:
-                throw new AuthenticationException(ListenerHasNone);
+                throw new OpenPortException();
             case Opening.Other:
-                throw new AuthenticationException($"the other end is not a silo with {PortProtection.Setting}=true");
+                throw new AuthenticationException($"the other end is not a silo that {PortProtection.SecretSetting} protects");
         }
     }
 
@@ -120,3 +120,7 @@ internal sealed class PortCaller(PortSecret secret, RejectionLog log, [Clock] Ti
         }
     }
 }
+
+/// <summary>A caller with the secret has reached a port that does not use it.</summary>
+internal sealed class OpenPortException() : AuthenticationException(
+    $"the silo does not use the secret on its ports; a silo or client needs {PortProtection.Setting}=false to reach it");

@@ -11,10 +11,10 @@ namespace RaftOrleans.Grains;
 /// <summary>The listening end of the handshake on the silo port and the gateway port: the greeting, TLS, and the proof of the secret.</summary>
 internal sealed class PortListener(PortSecret secret, RejectionLog log, [Clock] TimeProvider time)
 {
-    private const string CallerHasNone = $"it does not use the secret; a silo or client needs {PortProtection.Setting}=true and"
-        + $" {PortProtection.SecretSetting}, and the console needs RAFT_SECRET";
+    private const string CallerHasNone = $"it does not use the secret; a silo or client needs {PortProtection.SecretSetting}"
+        + $" without {PortProtection.Setting}=false, and the console needs RAFT_SECRET";
 
-    private const string ListenerHasNone = $"it uses the secret, but {PortProtection.Setting} is off on this silo";
+    private const string ListenerHasNone = "it uses the secret, but the ports of this silo are open";
 
     private readonly X509Certificate2? _certificate = secret.Value is null ? null : SharedSecret.NewCertificate(time).TargetCertificate;
 

@@ -16,7 +16,8 @@ internal sealed class PortProtection
     public const string Setting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.ProtectPorts)}";
     public const string SecretSetting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.Secret)}";
 
-    public bool IsOn { get; set; }
+    /// <summary>Null if no setting says so. The ports are then protected if there is a secret.</summary>
+    public bool? IsWanted { get; set; }
 
     public string? Secret { get; set; }
 
@@ -30,7 +31,7 @@ internal sealed class PortProtection
 
         silo.Services.AddSingleton<PortListener>();
         SiloLifecycle.AddTo(silo.Services);
-        silo.Services.AddSingleton<ISiloPart, OpenPortWarning>();
+        silo.Services.AddSingleton<ISiloPart, OpenPortCheck>();
         silo.Services.PostConfigure<SiloConnectionOptions>(static connections =>
         {
             connections.ConfigureSiloInboundConnection(PortListener.AddTo);
@@ -61,17 +62,18 @@ internal sealed class PortProtection
         // A test cluster has no ports, and its hosts may read the settings that the application has for production.
         if (!services.Any(static service => service.ServiceType == typeof(TestClusterPart)))
         {
-            services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) =
-                (IsSet(configuration[Setting]), Grains.SecretSetting.Read(configuration.GetSection(SettingNames.Section))));
+            services.Configure<PortProtection>(ports => (ports.IsWanted, ports.Secret) =
+                (FlagOf(configuration[Setting]), Grains.SecretSetting.Read(configuration.GetSection(SettingNames.Section))));
         }
 
         services.AddOptions<RaftClusteringOptions>().PostConfigure<IOptions<PortProtection>>(
-            static (founders, ports) => founders.Secret ??= ports.Value.IsOn ? ports.Value.Secret : null);
+            static (founders, ports) => founders.Secret ??= ports.Value.IsWanted == false ? null : ports.Value.Secret);
         return true;
     }
 
-    private static bool IsSet(string? text) => text is { Length: > 0 }
-        && (ValueText.Flag(text) ?? throw new OrleansConfigurationException($"{Setting} is '{text}'; it must be true or false"));
+    private static bool? FlagOf(string? text) => string.IsNullOrEmpty(text)
+        ? null
+        : ValueText.Flag(text) ?? throw new OrleansConfigurationException($"{Setting} is '{text}'; it must be true or false");
 }
 
 /// <summary>The secret of Orleans' connections. As a validator it exists before the first connection, so no handshake waits for its key.</summary>
@@ -82,8 +84,8 @@ internal sealed class PortSecret : IConfigurationValidator
 
     public PortSecret(IOptions<PortProtection> ports, IOptions<RaftClusteringOptions> founders)
     {
-        string secret = ports.Value.Secret ?? founders.Value.Secret ?? "";
-        (_isOn, _length) = (ports.Value.IsOn, secret.Length);
+        string secret = ports.Value.Secret is { Length: > 0 } own ? own : founders.Value.Secret ?? "";
+        (_isOn, _length) = (ports.Value.IsWanted ?? secret.Length > 0, secret.Length);
         Value = _isOn ? new SharedSecret(secret) : null;
     }
 

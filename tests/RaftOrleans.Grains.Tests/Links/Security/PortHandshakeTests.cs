@@ -37,14 +37,14 @@ public sealed class PortHandshakeTests
 
     [Theory]
     [InlineData("the secret of another cluster", Secret, "has another secret: Raft:Secret must be", "has another secret: Raft:Secret must be")]
-    [InlineData(null, Secret, "the silo requires the secret, but Raft:ProtectPorts is off here", "it does not use the secret")]
-    [InlineData(Secret, null, "Raft:ProtectPorts is off there", "it uses the secret, but Raft:ProtectPorts is off on this silo")]
+    [InlineData(null, Secret, "the silo requires the secret, but Raft:Secret is not set here", "it does not use the secret")]
+    [InlineData(Secret, null, "needs Raft:ProtectPorts=false to reach it", "it uses the secret, but the ports of this silo are open")]
     public async Task A_wrong_or_missing_secret_is_rejected_and_both_ends_name_the_cause(string? caller, string? listener, string callerSays, string listenerSays)
     {
         Outcome outcome = await ConnectAsync(caller, listener);
 
         Assert.Equal((null, null), (outcome.ListenerGot, outcome.CallerGot));
-        Assert.Contains(callerSays, Assert.IsType<AuthenticationException>(outcome.Failure).Message, StringComparison.Ordinal);
+        Assert.Contains(callerSays, Assert.IsAssignableFrom<AuthenticationException>(outcome.Failure).Message, StringComparison.Ordinal);
         Assert.Single(outcome.Logged, line => line.StartsWith("Warning: The connection to", StringComparison.Ordinal) && line.Contains(callerSays, StringComparison.Ordinal));
         Assert.Single(outcome.Logged, line => line.StartsWith("Warning: A connection from", StringComparison.Ordinal) && line.Contains(listenerSays, StringComparison.Ordinal));
     }
@@ -114,7 +114,7 @@ public sealed class PortHandshakeTests
 
     private static ServiceProvider ServicesOf(string? secret, WatchedLog log) => new ServiceCollection()
         .AddLogging(logging => logging.AddProvider(log))
-        .Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (secret is not null, secret))
+        .Configure<PortProtection>(ports => (ports.IsWanted, ports.Secret) = (secret is not null, secret))
         .AddKeyedSingleton(Clock.Key, TimeProvider.System)
         .AddSingleton(static services => new RejectionLog(services.GetRequiredService<ILogger<RejectionLog>>(), TimeProvider.System))
         .AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton<PortListener>()

@@ -9,15 +9,25 @@ using Orleans.Connections.Security;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Warns at the start of a silo about ports that other machines can reach and that neither the secret nor other TLS protects.</summary>
-internal sealed partial class OpenPortWarning(
-    IServiceProvider services, IOptions<EndpointOptions> endpoints, IOptions<SiloConnectionOptions> connections, ILogger<OpenPortWarning> logger)
+/// <summary>Refuses a silo with ports that other machines can reach and that neither the secret nor other TLS protects.</summary>
+internal sealed class OpenPortCheck(
+    IServiceProvider services,
+    IOptions<PortProtection> protection,
+    PortSecret secret,
+    IOptions<EndpointOptions> endpoints,
+    IOptions<SiloConnectionOptions> connections)
     : ISiloPart
 {
-    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Begin, Warn);
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Begin, Check);
 
-    public void Warn()
+    /// <exception cref="OrleansConfigurationException">A port is open, and the settings do not ask for that.</exception>
+    public void Check()
     {
+        if (secret.Value is not null || protection.Value.IsWanted == false)
+        {
+            return;
+        }
+
         EndpointOptions own = endpoints.Value;
         SiloConnectionOptions.ISiloConnectionBuilderOptions middleware = connections.Value;
         List<IPEndPoint> open = [];
@@ -25,9 +35,9 @@ internal sealed partial class OpenPortWarning(
         AddIfOpen(own.GatewayListeningEndpoint, own.GatewayPort, middleware.ConfigureGatewayInboundBuilder);
         if (open.Count > 0)
         {
-            ILogger guarded = new GuardedLogger(logger);
-            string ports = string.Join(" and ", open);
-            LogOpen(guarded, ports);
+            throw LateRefusal.AtStart(
+                $"any program that reaches {string.Join(" or ", open)} could read, change and delete all data;"
+                + $" set {PortProtection.SecretSetting} on all silos and clients, or {PortProtection.Setting}=false to stay open");
         }
 
         void AddIfOpen(IPEndPoint? listening, int port, Action<IConnectionBuilder> configure)
@@ -49,12 +59,6 @@ internal sealed partial class OpenPortWarning(
         builder.Build();
         return requests.IncludeTls;
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "This silo listens on {Ports} without protection: any program that connects can read, change and delete all data."
-            + $" Set {PortProtection.Setting}=true and {PortProtection.SecretSetting} on all silos and clients")]
-    private static partial void LogOpen(ILogger logger, string ports);
 
     /// <summary>The services of the silo, with a logger factory that notes who asks.</summary>
     private sealed class LoggerRequests(IServiceProvider services) : IKeyedServiceProvider, ILoggerFactory
