@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using RaftOrleans.Storage;
 
 namespace RaftOrleans.Lab;
 
@@ -47,13 +48,10 @@ public sealed record LogFile
     private static string Write(string path, Action<Stream> write)
     {
         string unfinished = path + ".tmp";
-        if (new FileInfo(unfinished).LinkTarget is not null)
-        {
-            // Its target would be overwritten.
-            File.Delete(unfinished);
-        }
 
-        using (FileStream file = File.Create(unfinished))
+        // A leftover would pass on its permissions, and the target of a link would be overwritten.
+        File.Delete(unfinished);
+        using (FileStream file = PrivateFile.Open(unfinished, FileMode.CreateNew))
         {
             write(file);
         }

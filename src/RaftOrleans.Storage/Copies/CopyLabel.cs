@@ -46,7 +46,7 @@ internal sealed record CopyLabel(string Stream, long Life = 0, Guid Log = defaul
     {
         try
         {
-            using FileStream file = new(Path.Combine(store, StoreFile), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+            using FileStream file = PrivateFile.Open(Path.Combine(store, StoreFile), FileMode.OpenOrCreate, FileShare.ReadWrite);
             file.Write(ToBytes());
             file.SetLength(file.Position);
         }

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Text;
-using Microsoft.Win32.SafeHandles;
 
 namespace RaftOrleans.Storage;
 
@@ -115,9 +114,9 @@ public sealed class SharedDocuments(string path) : IDocuments
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(8), version);
         bytes.CopyTo(content.AsSpan(HeaderSize));
         BinaryPrimitives.WriteUInt32LittleEndian(content.AsSpan(4), Checksum.Compute(content.AsSpan(8)));
-        using SafeFileHandle handle = File.OpenHandle(file, FileMode.CreateNew, FileAccess.Write);
-        RandomAccess.Write(handle, content, 0);
-        DiskSync.SyncData(handle, file);
+        using FileStream stream = PrivateFile.Open(file, FileMode.CreateNew);
+        stream.Write(content);
+        DiskSync.SyncData(stream.SafeFileHandle, file);
         return file;
     }
 

@@ -41,7 +41,7 @@ public sealed class DirectoryFiles : IStorageFiles
         }
     }
 
-    /// <summary>Takes possession of a directory and creates it if it is missing. On Unix, a new or empty one is closed to other users.</summary>
+    /// <summary>Takes possession of a directory and creates it if it is missing. On Unix, other users cannot read its new files.</summary>
     /// <exception cref="StorageInUseException">A process has the directory already.</exception>
     /// <exception cref="IOException">The directory cannot be created or written to.</exception>
     /// <exception cref="UnauthorizedAccessException">The directory cannot be created or written to.</exception>
@@ -50,7 +50,6 @@ public sealed class DirectoryFiles : IStorageFiles
         ArgumentException.ThrowIfNullOrEmpty(path);
         string full = System.IO.Path.GetFullPath(path);
         PrivateDirectory.Create(full);
-        PrivateDirectory.CloseIfEmpty(full);
         string name = System.IO.Path.Combine(full, LockName);
         try
         {
@@ -102,11 +101,8 @@ public sealed class DirectoryFiles : IStorageFiles
     public Stream OpenRead(string name) => ReadableFile.OpenShared(At(name));
 
     /// <inheritdoc/>
-    public IStorageFile Open(string name)
-    {
-        string path = Writable(name);
-        return new OpenFile(File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read | FileShare.Delete), path);
-    }
+    public IStorageFile Open(string name) =>
+        new OpenFile(PrivateFile.Open(Writable(name), FileMode.OpenOrCreate, FileShare.Read | FileShare.Delete));
 
     /// <inheritdoc/>
     public void Truncate(string name, long length)
@@ -141,12 +137,15 @@ public sealed class DirectoryFiles : IStorageFiles
     private string Writable(string name) =>
         _lock is null ? throw new InvalidOperationException($"{Path} was opened for reading") : At(name);
 
-    private sealed class OpenFile(SafeFileHandle handle, string path) : IStorageFile
+    private sealed class OpenFile(FileStream file) : IStorageFile
     {
-        public void Write(long offset, ReadOnlySpan<byte> bytes) => RandomAccess.Write(handle, bytes, offset);
+        /// <summary>The stream's property costs a system call each time.</summary>
+        private readonly SafeFileHandle _handle = file.SafeFileHandle;
 
-        public void Sync() => DiskSync.SyncData(handle, path);
+        public void Write(long offset, ReadOnlySpan<byte> bytes) => RandomAccess.Write(_handle, bytes, offset);
 
-        public void Dispose() => handle.Dispose();
+        public void Sync() => DiskSync.SyncData(_handle, file.Name);
+
+        public void Dispose() => file.Dispose();
     }
 }

@@ -10,7 +10,7 @@ internal static class LockedFile
 
     /// <summary>Holds a lock file, and creates it if it is missing.</summary>
     /// <exception cref="IOException">Another handle holds it (<see cref="IsHeld"/>), or it cannot be written.</exception>
-    public static FileStream Hold(string path) => new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+    public static FileStream Hold(string path) => PrivateFile.Open(path, FileMode.OpenOrCreate, FileShare.None);
 
     /// <summary>Whether a further handle could hold it.</summary>
     public static bool IsFree(string path)

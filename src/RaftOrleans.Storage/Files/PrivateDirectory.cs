@@ -5,7 +5,6 @@ internal static class PrivateDirectory
 {
     private const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private const UnixFileMode Group = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute;
-    private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
 
     /// <summary>Creates a directory and its missing parents for their owner alone. Their names survive a crash. An existing one stays as it is.</summary>
     /// <exception cref="IOException">It cannot be created or synchronised.</exception>
@@ -15,24 +14,6 @@ internal static class PrivateDirectory
     /// <summary>The same below a data directory, whose group gets the permissions that it has there.</summary>
     public static void CreateInside(string data, string path) =>
         Create(path, OperatingSystem.IsWindows() || !Path.Exists(data) ? Owner : Owner | (File.GetUnixFileMode(data) & Group));
-
-    /// <summary>Closes a directory that an operator has prepared, before it gets its first data. Its group keeps its permissions.</summary>
-    public static void CloseIfEmpty(string path)
-    {
-        try
-        {
-            // The sticky bit marks a directory that is meant for all users.
-            if (!OperatingSystem.IsWindows() && File.GetUnixFileMode(path) is var mode && (mode & Others) != UnixFileMode.None && !mode.HasFlag(UnixFileMode.StickyBit)
-                && Directory.EnumerateFileSystemEntries(path).All(static entry => Path.GetFileName(entry) == "lost+found"))
-            {
-                File.SetUnixFileMode(path, mode & ~Others);
-            }
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            // The directory belongs to another user, or its file system has no permissions.
-        }
-    }
 
     private static void Create(string path, UnixFileMode mode)
     {

@@ -1,5 +1,4 @@
 using System.Text;
-using Microsoft.Win32.SafeHandles;
 
 namespace RaftOrleans.Storage;
 
@@ -28,9 +27,9 @@ internal static class DamagedLog
     public static void Keep(string subdirectory, string reason)
     {
         string path = Path.Combine(subdirectory, KeptName);
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Create, FileAccess.Write);
-        RandomAccess.Write(file, Encoding.UTF8.GetBytes(reason), fileOffset: 0);
-        DiskSync.SyncData(file, path);
+        using FileStream file = PrivateFile.Open(path, FileMode.Create);
+        file.Write(Encoding.UTF8.GetBytes(reason));
+        DiskSync.SyncData(file.SafeFileHandle, path);
         DiskSync.SyncNames(subdirectory);
     }
 

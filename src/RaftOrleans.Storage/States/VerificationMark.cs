@@ -29,7 +29,8 @@ internal sealed record VerificationMark(DateTimeOffset Ended, StorePlace Next)
     {
         try
         {
-            File.WriteAllBytes(Path.Combine(directory, Name), JsonSerializer.SerializeToUtf8Bytes(this));
+            using FileStream file = PrivateFile.Open(Path.Combine(directory, Name), FileMode.Create);
+            file.Write(JsonSerializer.SerializeToUtf8Bytes(this));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

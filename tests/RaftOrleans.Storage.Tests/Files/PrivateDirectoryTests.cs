@@ -19,16 +19,17 @@ public sealed class PrivateDirectoryTests : IDisposable
     }
 
     [UnixFact("modes of files")]
-    public void An_existing_directory_is_closed_only_while_it_is_empty()
+    public async Task Other_users_get_no_file_of_a_directory_that_is_open_to_them()
     {
-        foreach (string name in (string[])["empty", "used"])
-        {
-            Directory.CreateDirectory(_directory.At($"{name}/{(name == "used" ? "other" : "lost+found")}"));
-            File.SetUnixFileMode(_directory.At(name), (UnixFileMode)Convert.ToInt32("775", 8));
-            DirectoryFiles.Take(_directory.At(name)).Dispose();
-        }
+        string open = Directory.CreateDirectory(_directory.At("open")).FullName;
+        File.SetUnixFileMode(open, (UnixFileMode)Convert.ToInt32("777", 8));
 
-        Assert.Equal(("770", "775"), (ModeOf("empty"), ModeOf("used")));
+        WriteAheadLog.Open(open).Dispose();
+        await new SharedDocuments(open).WriteAsync("name", 0, new byte[1]);
+        DamagedLog.Keep(open, "a reason");
+
+        Assert.Contains(Directory.GetFiles(open), static file => file.EndsWith(".log", StringComparison.Ordinal));
+        Assert.All(Directory.GetFiles(open), file => Assert.EndsWith("0", ModeOf(file), StringComparison.Ordinal));
     }
 
     private string ModeOf(string name) => Convert.ToString((int)File.GetUnixFileMode(_directory.At(name)), 8);
