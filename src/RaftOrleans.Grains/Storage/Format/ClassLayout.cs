@@ -191,7 +191,11 @@ internal sealed class ClassLayout
     private FieldInfo[] FindData(Type[] levels)
     {
         IEnumerable<MethodInfo> methods = levels.SelectMany(static level => level.GetMethods(Own));
-        return Hidden.Length == 0 ? [] : Array.FindAll(Hidden, new PrivateFields(methods, _fields, _stored.Keys).HoldsData);
+        FieldInfo[] unmarked = Array.FindAll(Hidden, field => !_properties.Any(one => IsViewOf(one, field)));
+        return unmarked.Length == 0 ? [] : Array.FindAll(unmarked, new PrivateFields(methods, _fields, _stored.Keys).HoldsData);
+
+        static bool IsViewOf(PropertyInfo property, FieldInfo field) =>
+            property.GetMethod is not null && IsIgnored(property) && MethodCode.Returns(property, field);
     }
 
     /// <returns>Null for a member that only shows what others store.</returns>

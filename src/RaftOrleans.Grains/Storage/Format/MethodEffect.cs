@@ -36,6 +36,8 @@ internal sealed class MethodEffect
     /// <summary>Whether it assigns the field, or takes a reference with which it could.</summary>
     public bool Sets(FieldInfo field) => _uses.Exists(use => use.Member.HasSameMetadataDefinitionAs(field) && use.Code != OpCodes.Ldfld);
 
+    public bool Assigns(FieldInfo field) => _uses.Exists(use => use.Member.HasSameMetadataDefinitionAs(field) && use.Code == OpCodes.Stfld);
+
     /// <summary>Whether it sets the field, or uses it and adds to a collection of its kind. That may be a copy.</summary>
     public bool Fills(FieldInfo field) => Sets(field) || (Uses(field) && _uses.Exists(use =>
         Additions.Contains(use.Member.Name) && IsKindOf(field.FieldType, use.Member.DeclaringType!)));

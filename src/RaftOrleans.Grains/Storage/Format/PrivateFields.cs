@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Runtime.Serialization;
+using RaftOrleans.Values;
 
 namespace RaftOrleans.Grains;
 
@@ -19,6 +20,11 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
             return false;
         }
 
+        if (HoldsDelegates(field.FieldType) || Array.Exists(_methods, method => Rebuilds(method, field)))
+        {
+            return false;
+        }
+
         MethodEffect[] users =
             Array.FindAll(_methods, method => method.Uses(field) && IsOperation(method.Method) && IsValue(field, method));
         MethodEffect[] answers = Array.FindAll(users, method => method.Answers && UsesOnly(method, field));
@@ -27,7 +33,7 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
             return true;
         }
 
-        MethodEffect[] changes = Array.FindAll(users, method => method.Fills(field) && (!method.Answers || field.FieldType.IsPrimitive));
+        MethodEffect[] changes = Array.FindAll(users, method => method.Fills(field) && (!method.Answers || !MayRemember(field)));
         return changes.Length > 0 && (answers.Length > 0 || !Array.TrueForAll(changes, UsesStored))
             && !Array.Exists(_methods, method => Refills(method, field));
     }
@@ -42,6 +48,13 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
         field.FieldType.IsValueType || field.FieldType.IsAssignableTo(typeof(IEnumerable))
         || method.Method.ReturnType.GenericTypeArguments.Append(method.Method.ReturnType).Any(field.FieldType.IsAssignableTo);
 
+    private static bool HoldsDelegates(Type type) =>
+        type.IsAssignableTo(typeof(Delegate)) || Array.Exists(type.GenericTypeArguments, HoldsDelegates);
+
+    /// <summary>Whether a method could keep an earlier answer there. A number is never empty, and a set has no answers.</summary>
+    private static bool MayRemember(FieldInfo field) => !field.FieldType.IsPrimitive && field.FieldType != typeof(decimal)
+        && !(field.IsInitOnly && TypeText.KindOf(field.FieldType) == typeof(HashSet<>));
+
     private static bool IsLock(FieldInfo field) =>
         field.IsInitOnly && (field.FieldType == typeof(object) || field.FieldType == typeof(Lock));
 
@@ -50,21 +63,28 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
 
     private bool UsesStored(MethodEffect method) => stored.Any(method.Uses);
 
-    /// <summary>Whether a method builds the field from stored fields, or remembers its own answer there.</summary>
+    /// <summary>Whether a method builds a collection from stored fields, and changes none of them. It is an index then.</summary>
+    private bool Rebuilds(MethodEffect method, FieldInfo field)
+    {
+        bool isCollection = field.FieldType != typeof(string) && field.FieldType.IsAssignableTo(typeof(IEnumerable));
+        bool builds = (method.Assigns(field) && (method.Answers || TakesNoValue(method)))
+            || (method.Fills(field) && method.Method.IsDefined(typeof(OnDeserializedAttribute)));
+        return isCollection && builds && UsesStored(method) && !stored.Any(method.Assigns);
+    }
+
+    /// <summary>Whether a method may compute the field from stored fields, or remember its own answer there.</summary>
     private bool Refills(MethodEffect method, FieldInfo field)
     {
-        if (!method.Fills(field))
-        {
-            return false;
-        }
-
         if (UsesStored(method))
         {
-            return method.Answers || method.Method.IsSpecialName
-                || Array.TrueForAll(method.Method.GetParameters(), static one => one.ParameterType == typeof(StreamingContext));
+            bool fills = field.FieldType.IsValueType ? method.Assigns(field) : method.Fills(field);
+            return fills && (method.Answers || method.Method.IsSpecialName || TakesNoValue(method));
         }
 
-        return method.Answers && !field.FieldType.IsPrimitive
-            && (method.Sets(field) || field.FieldType.IsAssignableTo(typeof(IDictionary)));
+        return method.Answers && MayRemember(field)
+            && (method.Assigns(field) || (method.Fills(field) && field.FieldType.IsAssignableTo(typeof(IDictionary))));
     }
+
+    private static bool TakesNoValue(MethodEffect method) =>
+        Array.TrueForAll(method.Method.GetParameters(), static one => one.ParameterType == typeof(StreamingContext));
 }

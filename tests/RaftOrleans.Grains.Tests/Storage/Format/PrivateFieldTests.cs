@@ -1,3 +1,6 @@
+using System.Runtime.Serialization;
+using Newtonsoft.Json;
+
 namespace RaftOrleans.Grains.Tests.StateFormats;
 
 /// <summary>Each class has one private field without an attribute. It is a cache, or the write fails once it has changed.</summary>
@@ -20,6 +23,9 @@ public sealed class PrivateFieldTests
         Refuses<Blocking>("_blocked", static state => state.Block("eve"));
         Refuses<Freezing>("_isFrozen", static state => state.Freeze());
         Refuses<Numbering>("_last", static state => state.Next());
+        Refuses<Locking>("_until", static state => state.Lock(DateTime.UnixEpoch));
+        Refuses<Marking>("_seen", static state => state.TryMark(1));
+        Refuses<Depositing>("_balance", static state => state.Deposit(1));
     }
 
     [Fact]
@@ -28,6 +34,8 @@ public sealed class PrivateFieldTests
         Assert.Equal(3, Copy<Invalidated>(static state => state.Sum()).Sum());
         Assert.Equal(3, Copy<Flagged>(static state => state.Sum()).Sum());
         Assert.Equal(4, Copy<Remembering>(static state => state.Square(2)).Square(2));
+        Assert.False(Copy<Indexed>(static state => state.Has(2)).IsWarm());
+        Assert.True(Copy<Restored>(static state => state.Replace(1, 3)).Has(3));
         Assert.True(Copy<Warmed>(static state => state.Warm()).Has(2));
         Assert.Equal(7, Copy<WrittenThrough>(static state => state.Add(7)).Last());
     }
@@ -40,8 +48,9 @@ public sealed class PrivateFieldTests
     }
 
     [Fact]
-    public void A_service_that_a_grain_attaches_is_no_data()
+    public void Services_handlers_and_what_an_ignored_getter_shows_are_no_data()
     {
+        Assert.Empty(Copy<Raising>(static state => state.Raise("paid", static _ => { })).Events);
         Assert.Null(Copy<Attached>(static state => state.Attach(TimeProvider.System)).Age());
     }
 
@@ -141,6 +150,75 @@ public sealed class PrivateFieldTests
         private long _last;
 
         public long Next() => ++_last;
+    }
+
+    private sealed class Locking
+    {
+        private DateTime? _until;
+
+        public void Lock(DateTime until) => _until = until;
+
+        public bool IsLocked() => _until.HasValue;
+    }
+
+    private sealed class Marking
+    {
+        private readonly HashSet<int> _seen = [];
+
+        public bool TryMark(int id) => _seen.Add(id);
+    }
+
+    private sealed class Depositing
+    {
+        private decimal _balance;
+
+        public decimal Deposit(decimal amount) => _balance += amount;
+    }
+
+    private sealed class Raising
+    {
+        private readonly List<string> _events = [];
+        private readonly List<Action<string>> _handlers = [];
+
+        [JsonIgnore]
+        public IReadOnlyList<string> Events => _events.AsReadOnly();
+
+        public void Raise(string name, Action<string> handler)
+        {
+            _events.Add(name);
+            _handlers.Add(handler);
+        }
+    }
+
+    private sealed class Indexed : Priced
+    {
+        private HashSet<int>? _index;
+
+        public bool Has(int price) => (_index ??= [.. Prices]).Contains(price);
+
+        public bool IsWarm() => _index is not null;
+    }
+
+    private sealed class Restored : Priced
+    {
+        private readonly HashSet<int> _index = [1, 2];
+
+        public void Replace(int old, int price)
+        {
+            Prices.Remove(old);
+            _index.Remove(old);
+            Prices.Add(price);
+            _index.Add(price);
+        }
+
+        public bool Has(int price) => _index.Contains(price);
+
+        [OnDeserialized]
+        private void Rebuild(StreamingContext context)
+        {
+            _index.Clear();
+            _index.UnionWith(Prices);
+        }
     }
 
     private sealed class Invalidated : Priced
