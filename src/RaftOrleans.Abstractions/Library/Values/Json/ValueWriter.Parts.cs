@@ -38,8 +38,15 @@ internal sealed partial class ValueWriter
         _values++;
         if (_part is { IsRoot: false } && member.Shape is not ScalarShape { IsMutable: false })
         {
-            _part.SetApart();
+            _part.SetApart("without ignored members");
         }
+    }
+
+    /// <summary>Lets parts name flags in an order that does not depend on their values, which earlier releases did not.</summary>
+    public bool SortsFlags()
+    {
+        _part?.SetApart("with sorted flags");
+        return _part is not null;
     }
 
     private bool IsRepeatedInParts(int size) => _part is not null && size is >= 0 and <= MaxRepeatedValues && _depth < MaxInlineDepth;
@@ -79,7 +86,8 @@ internal sealed class StatePart
     private readonly Dictionary<Member, StatePart> _members = [];
     private readonly string _first;
     private readonly int _length;
-    private bool _isApart;
+    private SortedSet<string>? _notes;
+    private HashSet<object>? _large;
 
     public StatePart(string state) => (Name, _first, _all) = (state, "", new() { [""] = this });
 
@@ -88,7 +96,7 @@ internal sealed class StatePart
     public string Name { get; }
 
     /// <summary>Nodes compare the parts that have the same label.</summary>
-    public string Label => _all[_first]._isApart ? $"{Name} (without ignored members)" : Name;
+    public string Label => Name + _all[_first].Notes;
 
     public JsonOutput Json { get; } = new();
 
@@ -97,8 +105,14 @@ internal sealed class StatePart
     /// <summary>All parts of the state. The root has content only where it is a collection or has a converter.</summary>
     public IEnumerable<StatePart> All => _all.Values.Where(static part => !part.IsRoot || part.Json.Length > "{}".Length);
 
-    /// <summary>Changes the labels within this property of the state. A node that writes an ignored member meets shared objects in other parts.</summary>
-    public void SetApart() => _all[_first]._isApart = true;
+    private string Notes => string.Concat((_notes ?? []).Select(static note => $" ({note})"))
+        + (_large is null ? "" : FormattableString.Invariant($" (with {_large.Count} shared)"));
+
+    /// <summary>Changes the labels within this property of the state, because some builds write other bytes for equal values.</summary>
+    public void SetApart(string note) => (_all[_first]._notes ??= new(StringComparer.Ordinal)).Add(note);
+
+    /// <summary>Notes a shared object that is too large to be repeated. In a build with fewer members, it may not be.</summary>
+    public void NoteLarge(object shared) => (_all[_first]._large ??= new(ReferenceEqualityComparer.Instance)).Add(shared);
 
     public StatePart Of(Member member)
     {

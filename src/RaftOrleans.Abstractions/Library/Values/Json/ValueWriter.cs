@@ -305,6 +305,11 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
             return false;
         }
 
+        if (size > MaxRepeatedValues)
+        {
+            _part?.NoteLarge(value);
+        }
+
         if (isKnown && size == Unfinished && shape.Identity == Identity.AfterContent)
         {
             // The reader does not have an immutable collection before its elements. An element that refers to it gets an equal one.

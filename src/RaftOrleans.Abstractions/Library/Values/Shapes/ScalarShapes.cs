@@ -106,6 +106,7 @@ internal sealed class EnumShape : ScalarShape
     public override string Format(ValueWriter writer, object value)
     {
         ulong bits = BitsOf(value);
+        bool isSorted = _isFlags && writer.SortsFlags();
         if (_names.TryGetValue(bits, out string? single))
         {
             return single;
@@ -114,7 +115,8 @@ internal sealed class EnumShape : ScalarShape
         KeyValuePair<ulong, string>[] flags = _isFlags && writer.Use != ValueUse.Answer ? [.. _names.Where(flag => (flag.Key & bits) != 0)] : [];
         if (flags.Length > 0 && flags.Length == BitOperations.PopCount(bits))
         {
-            return string.Join(Separator, flags.Select(static flag => flag.Value));
+            IEnumerable<string> names = flags.Select(static flag => flag.Value);
+            return string.Join(Separator, isSorted ? names.Order(StringComparer.Ordinal) : names);
         }
 
         string text = base.Format(writer, value);
