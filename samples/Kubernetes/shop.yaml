@@ -56,16 +56,14 @@ spec:
       # The hook before a stop waits for up to 15 minutes. A usual stop takes seconds.
       terminationGracePeriodSeconds: 960
       automountServiceAccountToken: false
-      topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          # A drained machine does not count. Without this line, its pod would join another silo on one of the two that are left.
-          minDomains: 3
-          whenUnsatisfiable: DoNotSchedule
-          nodeTaintsPolicy: Honor
-          labelSelector:
-            matchLabels:
-              app: shop
+      # Each silo needs a machine of its own. Two on one machine could hold the majority of a group.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchExpressions:
+                  - { key: app, operator: In, values: [shop] }
       securityContext:
         runAsNonRoot: true
         # The group of the user in .NET's images. It gets to write to the volume.

@@ -46,10 +46,10 @@ public class HouseRuleTests
             $"{string.Join(", ", files.Except(allowed))} starts a process; use TestProcess in SystemTests, in the gate or the long tier");
     }
 
-    /// <summary>Kubernetes does not count a drained machine, so two would otherwise look enough.</summary>
+    /// <summary>An even spread would put five pods on three machines, and two of them could hold a majority.</summary>
     [Fact]
-    public void The_Kubernetes_sample_demands_a_machine_for_each_founding_silo() => Assert.Matches(
-        @"topologyKey: kubernetes\.io/hostname\s+maxSkew: 1\s+(#.*\s+)?minDomains: 3\s+whenUnsatisfiable: DoNotSchedule",
+    public void The_Kubernetes_sample_demands_a_machine_for_each_silo() => Assert.Matches(
+        @"podAntiAffinity:\s+requiredDuringScheduling\w+:\s+- topologyKey: kubernetes\.io/hostname\s[^}]+values: \[shop\]",
         File.ReadAllText(Path.Combine(Repository.Top, "samples/Kubernetes/shop.yaml")));
 
     [Fact]

@@ -59,6 +59,7 @@ public sealed class ManifestTests
         Assert.Equal("Unschedulable a b", await PlaceAsync(cluster, shop));
         await AddMachineAsync(cluster, "c", "{ cpu: 8, memory: 16Gi, pods: 100 }");
         Assert.Equal("a b c", await PlaceAsync(cluster, shop));
+        Assert.Equal("Unschedulable Unschedulable a b c", await PlaceAsync(cluster, shop, pods: 5));
 
         string[] Validate(string file) =>
             cluster.Kubectl("create", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f", file);
@@ -73,16 +74,16 @@ public sealed class ManifestTests
 
     /// <summary>Creates the pods of a StatefulSet as its controller would, and deletes them when the scheduler has judged each.</summary>
     /// <returns>Their machines, or the reason why they have none.</returns>
-    private static async Task<string> PlaceAsync(ControlPlane cluster, string file)
+    private static async Task<string> PlaceAsync(ControlPlane cluster, string file, int pods = 3)
     {
         JsonNode pod = JsonNode.Parse(await TestProcess.SucceedAsync(
             cluster.Kubectl("create", "--dry-run=server", "-f", file, "-o", "jsonpath={.spec.template}")))!;
         (pod["apiVersion"], pod["kind"], pod["metadata"]!["generateName"]) = ("v1", "Pod", "shop-");
         pod.At("spec.volumes").AsArray().Add(new JsonObject { ["name"] = "data", ["emptyDir"] = new JsonObject() });
-        await CreateAsync(cluster, $"{pod}{pod}{pod}");
+        await CreateAsync(cluster, string.Concat(Enumerable.Repeat($"{pod}", pods)));
 
         string places = await cluster.UntilAsync(
-            static printed => printed.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length == 3,
+            printed => printed.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length == pods,
             "get", "pods", "-o", "jsonpath={range .items[*]}{.spec.nodeName}{.status.conditions[*].reason} {end}");
         await TestProcess.SucceedAsync(cluster.Kubectl("delete", "pods", "--all", "--force"));
         return string.Join(' ', places.Trim().Split(' ').Order(StringComparer.Ordinal));
