@@ -98,7 +98,7 @@ internal sealed class ClusterMetrics
                     Measure(Interlocked.Read(ref _unrepairedFiles), RaftMeter.Kind, "unrepaired"),
                 ],
                 "{file}",
-                "Damaged files that the verification has found, by whether it could repair them"),
+                "Damaged files that the silo has found, by whether it can repair or replace them"),
         ];
 
         Instrument Count(string name, string unit, string description, Func<ClusterReport, int> count) =>

@@ -175,6 +175,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
                 LogDiskLost(_group, _id, failure.Error.Message);
                 break;
             case { Verdict: NodeVerdict.Refill, Stop: NodeStop.None }:
+                _services.GetService<ClusterMetrics>()?.CountDamagedFile(isRepaired: true);
                 LogStateDamaged(_group, _id, failure.Error.Message);
                 break;
             case { Error: not IOException }:

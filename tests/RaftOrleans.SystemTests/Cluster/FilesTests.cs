@@ -53,6 +53,7 @@ public sealed class FilesTests : IDisposable
                 .Select(voter => voter.GetString()!).SingleOrDefault(voter => voter.Contains('.'))) is not null,
             "a new member replaces the node without its disk");
         Assert.Contains(cluster.Errors, line => line.Contains($"{log} is damaged at byte 0", StringComparison.Ordinal));
+        Assert.Matches("(?m)^raft_storage_damaged_total{.*} 1$", await http.GetStringAsync(new Uri(cluster.Addresses[1], "/metrics")));
 
         await http.WriteAsync("/api/set", new { key = "k", value = 2 });
         await cluster.UntilAsync(

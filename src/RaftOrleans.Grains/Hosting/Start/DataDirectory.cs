@@ -4,7 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Opens the directory with the disks of a silo's nodes, and reports what it did with a damaged log.</summary>
-internal sealed partial class DataDirectory(WriteAheadLog log, SiloStart start, ILogger<DataDirectory> logger) : ISiloPart
+internal sealed partial class DataDirectory(WriteAheadLog log, SiloStart start, ClusterMetrics metrics, ILogger<DataDirectory> logger)
+    : ISiloPart
 {
     private readonly ILogger _logger = logger;
 
@@ -40,6 +41,7 @@ internal sealed partial class DataDirectory(WriteAheadLog log, SiloStart start, 
 
         if (log.EarlierDamage is { } damage)
         {
+            metrics.CountDamagedFile(isRepaired: true);
             LogSetAside(damage, Path.Combine(log.Path, DamagedLog.DirectoryName));
         }
     }
