@@ -74,6 +74,8 @@ internal sealed class BackupGrain(
 
     public Task<EarlierCopy?> OpenEarlier(int search, string group, NodeId member) => Noted(Silo.OpenEarlierAsync(search, group, member));
 
+    public Task Forget(string[] groups, string[]? grainTypes) => Silo.ForgetAsync(groups, grainTypes);
+
     public Task End()
     {
         DeactivateOnIdle();
@@ -124,6 +126,10 @@ internal sealed class BackupGrain(
         ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group}' has left silo '{Name}'");
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => UseFilesAsync(ServiceProvider.GetRequiredService<QuotaWatch>().RoomForAsync(groups));
+
+    /// <remarks>Deactivations and callbacks must not run on this grain's scheduler.</remarks>
+    public Task ForgetAsync(string[] groups, string[]? grainTypes) =>
+        Task.WhenAll(ServiceProvider.GetServices<IHeldData>().Select(held => Task.Run(() => held.ForgetAsync(groups, grainTypes))));
 
     public Task<PersistentState> ReadEarlierAsync(string group, NodeId member) => ServiceProvider.GetService<FileDisks>() is { } disks
         ? UseFilesAsync(disks.ReadAsync(GrainKeys.Of(group, member), member.Incarnation))

@@ -34,6 +34,8 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
 
     public Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member) => AwaitLongAsync(AwaitAsync(_grain.OpenEarlier(search, group, member)));
 
+    public Task ForgetAsync(string[] groups, string[]? grainTypes) => AwaitAsync(_grain.Forget(groups, grainTypes));
+
     public Task EndAsync() => GrainCall.Run(_grain.End(), _whom, time, CancellationToken.None, Timeout.InfiniteTimeSpan);
 
     /// <remarks>Orleans times each call out.</remarks>

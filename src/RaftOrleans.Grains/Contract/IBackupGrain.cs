@@ -57,6 +57,9 @@ internal interface IBackupGrain : IGrainWithStringKey
     [Alias("OpenEarlier")]
     Task<EarlierCopy?> OpenEarlier(int search, string group, NodeId member);
 
+    [Alias("Forget")]
+    Task Forget(string[] groups, string[]? grainTypes);
+
     [Alias("End")]
     Task End();
 }

@@ -30,6 +30,7 @@ public static class RaftRecipes
             static options => options.IsValid,
             $"{nameof(RaftLockOptions)}.{nameof(RaftLockOptions.SessionTimeout)} is out of range; it must be 1 s to 10 min");
         services.AddServedGroup(GroupOf(LocksGroup, nodes, StateMachineRegistry.Locks));
+        services.AddSingleton<IHeldData, HeldLocks>();
         return services.AddSingleton<IRaftLocks>(static provider => new LockClient(
             provider.GetRequiredKeyedService<GroupClient>(LocksGroup),
             RaftLocks.SettingsOf(provider.GetRequiredService<IOptions<RaftLockOptions>>().Value, provider.GetService<ILoggerFactory>()?.CreateLogger("RaftOrleans.RaftLocks")))
@@ -93,6 +94,7 @@ public static class RaftRecipes
             provider.GetClock(),
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
         ConfigurationOrder.AddWatcherTo(builder.Services);
+        builder.Services.AddSingleton<IHeldData>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
         builder.Services.AddOptions<HostOptions>().Validate(
             static host => !host.ServicesStartConcurrently,
             $"{nameof(HostOptions.ServicesStartConcurrently)} would start hosted services without the shared configuration; turn it off");
@@ -113,4 +115,11 @@ public static class RaftRecipes
 
     private static GroupSpecification GroupOf(string name, int nodes, string machine) =>
         new() { Name = name, Nodes = nodes, StateMachine = machine, Options = LibraryDefaults.Options };
+
+    /// <param name="locks">A test may have replaced them by a fake.</param>
+    private sealed class HeldLocks(IRaftLocks locks) : IHeldData
+    {
+        public Task ForgetAsync(string[] groups, string[]? grainTypes) =>
+            groups.Contains(LocksGroup) && locks is LockClient client ? client.VerifyAsync() : Task.CompletedTask;
+    }
 }

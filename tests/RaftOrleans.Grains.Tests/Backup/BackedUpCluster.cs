@@ -14,6 +14,9 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
     /// <summary>Registers the group <c>sum</c>.</summary>
     public Action<IServiceCollection> AddSum { get; init; } = static services => services.AddRaftGroup<Sum>("sum");
 
+    /// <summary>Whether the silos also have shared configuration, and Orleans' reminders in memory.</summary>
+    public bool HasMore { get; init; }
+
     /// <summary>The clock of all silos.</summary>
     public SkippingTime Time { get; } = new();
 
@@ -83,6 +86,10 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
         Time.AddTo(builder.Services);
         builder.UseOrleans(static orleans => orleans.AddRaftGrainDirectory("unused"));
         AddSum(builder.Services.AddRaftLocks());
+        if (HasMore)
+        {
+            builder.AddRaftConfiguration().UseOrleans(static orleans => orleans.UseInMemoryReminderService());
+        }
     }
 
     public sealed record Set(long Value) : ICommand<long>;

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
@@ -75,11 +76,20 @@ public sealed class BackupTests
     [Fact]
     public async Task Groups_with_data_are_replaced_only_on_request_and_a_watcher_notices()
     {
-        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        await using BackedUpCluster cluster = await new BackedUpCluster(1) { HasMore = true }.StartAsync();
+        await cluster.Any.Get<IRaftConfiguration>().SetAsync("Mail", "saved");
         await cluster.WriteAsync(1);
+        INotebook notebook = cluster.Any.Get<IGrainFactory>().GetGrain<INotebook>("restored");
+        await notebook.WriteAsync("saved");
         using MemoryStream backup = new();
         await cluster.Backups.SaveToStreamAsync(backup);
         await cluster.WriteAsync(2);
+        await notebook.WriteAsync("later");
+        INotebook unsaved = cluster.Any.Get<IGrainFactory>().GetGrain<INotebook>("saves on deactivation");
+        await unsaved.DraftAsync("later");
+        await notebook.RemindAsync(TimeSpan.FromHours(1));
+        await cluster.Any.Get<IRaftConfiguration>().SetAsync("Mail", "later");
+        await cluster.UntilAsync(() => cluster.Any.Get<IConfiguration>()["Mail"] == "later", "the silo has the later value");
         await using IAsyncEnumerator<long> watch = cluster.Group.WatchAsync(new BackedUpCluster.Get()).GetAsyncEnumerator();
         Assert.True(await watch.MoveNextAsync());
 
@@ -98,6 +108,10 @@ public sealed class BackupTests
 
         await using IRaftLockHandle held = await cluster.Any.Get<IRaftLocks>().AcquireAsync("job");
         await cluster.Backups.RestoreFromStreamAsync(backup, new RestoreOptions { Replace = true });
+        Assert.Equal("saved", cluster.Any.Get<IConfiguration>()["Mail"]);
+        Assert.Equal(["saved"], await notebook.ReadAsync());
+        Assert.Empty(await unsaved.ReadAsync());
+        Assert.Single((await cluster.Any.Get<IReminderTable>().ReadRows(notebook.GetGrainId())).Reminders);
         await cluster.UntilAsync(() => held.Lost.IsCancellationRequested, "the holder notices");
         await cluster.StopAsync();
         await cluster.StartAsync();

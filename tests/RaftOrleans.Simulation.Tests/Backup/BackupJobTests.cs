@@ -151,6 +151,8 @@ public sealed class BackupJobTests : IDisposable
 
         public Task<StateWeight> WeighAsync(int build) => throw new NotSupportedException();
 
+        public Task ForgetAsync(string[] groups, string[]? grainTypes) => throw new NotSupportedException();
+
         public Task<SiloRoom> MeasureAsync(string[] groups) => throw new NotSupportedException();
 
         public Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member) => throw new NotSupportedException();

@@ -44,6 +44,9 @@ internal sealed class ByteProgress(IProgress<string>? lines)
         }
     }
 
+    /// <summary>Reports a step that is left to the user.</summary>
+    public void Advise(string step) => lines?.Report(step);
+
     /// <summary>Says what the phase waits for.</summary>
     public void Note(string step)
     {

@@ -28,6 +28,9 @@ internal interface IBackupHost
 
     Task<SiloRoom> MeasureAsync(string[] groups);
 
+    /// <inheritdoc cref="IBackupSilo.ForgetAsync"/>
+    Task ForgetAsync(string[] groups, string[]? grainTypes);
+
     /// <summary>The disk of a member, also if it is set aside; empty if the silo has none.</summary>
     /// <exception cref="LabException">It cannot be read.</exception>
     Task<PersistentState> ReadEarlierAsync(string group, NodeId member);
@@ -135,6 +138,8 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     }
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => host.MeasureAsync(groups);
+
+    public Task ForgetAsync(string[] groups, string[]? grainTypes) => host.ForgetAsync(groups, grainTypes);
 
     public async Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member)
     {

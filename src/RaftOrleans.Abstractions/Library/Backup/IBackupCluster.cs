@@ -70,6 +70,10 @@ internal interface IBackupSilo
     /// <returns>Null if the silo has no data of this member.</returns>
     Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member);
 
+    /// <summary>Has the silo drop what it holds of replaced data.</summary>
+    /// <param name="grainTypes">The types of grains whose states were replaced; null for all.</param>
+    Task ForgetAsync(string[] groups, string[]? grainTypes);
+
     Task EndAsync();
 }
 
@@ -115,4 +119,7 @@ internal sealed record StateOrder(int Number, string Group, string StateMachine,
 {
     /// <summary>The memory for a <see cref="StateTrial"/>; null to load the state whatever it takes.</summary>
     public long? TrialRoom { get; init; }
+
+    /// <summary>Whether the application has turned the comparisons of this group off, so that no recorded digest counts.</summary>
+    public bool AcceptsAnyResult { get; init; }
 }

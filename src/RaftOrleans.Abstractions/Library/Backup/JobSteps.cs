@@ -87,6 +87,21 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
     /// <summary>Another silo for each attempt, because one may hang.</summary>
     public IBackupSilo AnySilo() => Silo(Site.Silos.Keys.ElementAtOrDefault(_choices++ % Math.Max(1, Site.Silos.Count)) ?? "");
 
+    /// <summary>Has all active silos drop what they hold of replaced data. One that joins later has read the new data.</summary>
+    /// <inheritdoc cref="IBackupSilo.ForgetAsync" path="/param"/>
+    public Task ForgetAsync(string[] groups, string[]? grainTypes) => RetryAsync(async () =>
+    {
+        Site = await DescribeAsync();
+        if (Site.Version < ClusterVersions.WholeStates)
+        {
+            Progress.Advise($"below version {ClusterVersions.WholeStates}, active grains keep their earlier states; restart the silos");
+            return false;
+        }
+
+        await Task.WhenAll(Site.Silos.Keys.Select(name => Silo(name).ForgetAsync(groups, grainTypes)));
+        return true;
+    });
+
     /// <summary>Tells the silos that the job still runs.</summary>
     public Task KeepAsync() => TellAllAsync(static silo => silo.KeepAsync());
 

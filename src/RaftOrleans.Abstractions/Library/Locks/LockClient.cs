@@ -25,6 +25,18 @@ internal sealed class LockClient(GroupClient client, LockSettings settings) : IR
     public Task<IRaftLockHandle?> TryAcquireAsync(string name, CancellationToken cancellation = default) =>
         AcquireAsync(name, mayWait: false, cancellation);
 
+    /// <summary>Asks the group at once whether it still has the locks of this process. Their holders lose them otherwise.</summary>
+    public Task VerifyAsync()
+    {
+        LockSession? session;
+        lock (_lock)
+        {
+            session = _session;
+        }
+
+        return session?.RenewAsync() ?? Task.CompletedTask;
+    }
+
     private async Task<IRaftLockHandle?> AcquireAsync(string name, bool mayWait, CancellationToken cancellationToken)
     {
         if (!LockMachine.IsName(name))

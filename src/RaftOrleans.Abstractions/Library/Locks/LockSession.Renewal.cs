@@ -24,8 +24,9 @@ internal sealed partial class LockSession
         _ = RenewAsync();
     }
 
-    [SuppressMessage("Roslynator", "RCS1075", Justification = "No caller waits for this, and the timeout covers every failure.")]
-    private async Task RenewAsync()
+    /// <summary>Sends a keep-alive, and ends the session if the group lacks it.</summary>
+    [SuppressMessage("Roslynator", "RCS1075", Justification = "The timeout of the session covers every failure.")]
+    public async Task RenewAsync()
     {
         TimeSpan sent = _client.Now;
         try

@@ -36,7 +36,10 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         async Task<RaftTransferSummary> ImportFromAsync(ProviderGroups providers)
         {
             ImportLimits limits = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, await FindLimitsAsync(cancellationToken));
-            return await new StateImport(providers, input, options ?? new RaftImportOptions(), limits, cancellationToken).RunAsync();
+            StateImport import = new(providers, input, options ?? new RaftImportOptions(), limits, cancellationToken);
+            RaftTransferSummary summary = await import.RunAsync();
+            await TellSilosAsync(import, cancellationToken);
+            return summary;
         }
     }
 
@@ -70,6 +73,26 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         {
             DeletesOnClear = false,
         };
+    }
+
+    private async Task TellSilosAsync(StateImport import, CancellationToken cancellationToken)
+    {
+        TimeProvider time = services.GetClock();
+        GrainBackupCluster cluster = new(services.GetRequiredService<IGrainFactory>(), time, cancellationToken);
+        JobSteps steps = new(cluster, time, cancellationToken);
+        try
+        {
+            await import.ForgetAsync(steps);
+        }
+        catch (LabException failure)
+        {
+            string what = Diagnostic.Because("all records are imported, but active grains may still have earlier states", failure.Message);
+            throw new LabException(failure.Reason, $"{what}; repeat the import, or restart the silos", failure);
+        }
+        finally
+        {
+            await steps.EndAsync();
+        }
     }
 
     /// <summary>The states must get the mark under which the silos look for their reader.</summary>

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>Imports a file: one pass validates it, and the next stores its records.</summary>
@@ -9,6 +11,18 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     private readonly ImportPlan _plan = new(providers, options, limits);
     private readonly TransferTally _tally = new(options.Progress);
     private readonly Dictionary<GroupDocuments, EarlierStates> _earlier = [];
+
+    /// <summary>The groups and grain types of the imported states. The type is unknown where a name is a digest.</summary>
+    private readonly ConcurrentDictionary<(string Group, GrainType? Type), bool> _written = new();
+
+    /// <summary>Has the silos forget the states that they have read before.</summary>
+    public Task ForgetAsync(JobSteps steps)
+    {
+        GrainType?[] types = [.. _written.Keys.Select(static one => one.Type).Distinct()];
+        string[]? names = types.Contains(null) ? null : Array.ConvertAll(types, static type => $"{type}");
+        string[] groups = [.. _written.Keys.Select(static one => one.Group).Distinct()];
+        return groups.Length == 0 ? Task.CompletedTask : steps.ForgetAsync(groups, names);
+    }
 
     public async Task<RaftTransferSummary> RunAsync()
     {
@@ -84,6 +98,12 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     {
         GroupDocuments group = _plan.GroupOf(record);
         (TransferOutcome outcome, long version) = await StoreAsync(record, group);
+        if (outcome != TransferOutcome.Kept && !options.DryRun && !record.IsReminder)
+        {
+            // An unchanged state may come from an earlier attempt, which has failed before it could tell the silos.
+            _written.TryAdd((group.Client.Name, StateNames.Parse(record.Name)?.Grain.Type), true);
+        }
+
         if (record.IsEarlier)
         {
             _earlier[group].Note(record, outcome == TransferOutcome.Kept, version);

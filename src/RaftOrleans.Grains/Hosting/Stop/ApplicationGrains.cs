@@ -15,6 +15,8 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
     /// <summary>The value says whether the activation has completed.</summary>
     private readonly ConcurrentDictionary<IGrainContext, bool> _grains = new(ReferenceEqualityComparer.Instance);
 
+    private readonly ConcurrentDictionary<IGrainContext, DeactivationReason> _outdated = new(ReferenceEqualityComparer.Instance);
+
     private CancellationToken _timeout;
 
     /// <summary>After the host's timeout, these include the grains that it has cut short.</summary>
@@ -39,6 +41,16 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
         });
     }
 
+    /// <summary>The deactivation of a grain that is still activating would fail its first call.</summary>
+    public void DeactivateOnceActive(IGrainContext grain, DeactivationReason reason)
+    {
+        _outdated[grain] = reason;
+        if (_grains.GetValueOrDefault(grain, true))
+        {
+            DeactivateIfOutdated(grain);
+        }
+    }
+
     public bool TryGetConfigurator(
         GrainType grainType, GrainProperties properties, [NotNullWhen(true)] out IConfigureGrainContext? configurator)
     {
@@ -59,6 +71,7 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
         if (member is IGrainContext grain && !OwnGrains.AreNeededByGroups(grain.GrainId.Type))
         {
             _grains[grain] = true;
+            DeactivateIfOutdated(grain);
         }
     }
 
@@ -67,6 +80,16 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
         if (member is IGrainContext grain && !_timeout.IsCancellationRequested)
         {
             _grains.TryRemove(grain, out _);
+            _outdated.TryRemove(grain, out _);
+        }
+    }
+
+    private void DeactivateIfOutdated(IGrainContext grain)
+    {
+        if (_outdated.TryRemove(grain, out DeactivationReason reason))
+        {
+            ActivationFence.Outdate(grain);
+            grain.Deactivate(reason);
         }
     }
 }

@@ -31,6 +31,18 @@ internal sealed partial class ActivationFence(
 
     public static bool Protects<T>() => Kind<T>.Name is Transactional or JournalAsLog or JournalAsState;
 
+    /// <summary>Refuses all further writes of an activation. Its ETags may still fit, as for a state that had no record.</summary>
+    public static void Outdate(IGrainContext activation) => activation.SetComponent(new Outdated());
+
+    /// <exception cref="InconsistentStateException">The calling activation has its states from before a restore or an import.</exception>
+    public void RequireCurrent(GrainId grain)
+    {
+        if (activations.GrainContext?.GetComponent<Outdated>() is not null)
+        {
+            throw new InconsistentStateException($"the state of {grain} was not written, because a restore or an import has replaced it");
+        }
+    }
+
     /// <exception cref="InconsistentStateException">Another activation has the state.</exception>
     public async Task<Document> LoadAsync<T>(FencedLoad load, string stateName, GrainId grain, CancellationToken cancellation)
     {
@@ -117,6 +129,8 @@ internal sealed partial class ActivationFence(
     [LoggerMessage(Level = LogLevel.Error, Message = "The journal of grain '{Grain}' cannot be {Verb}, so its calls fail and its"
         + " activation ends. Further grains of its type with this cause are not logged")]
     private partial void LogGivenUp(GrainId grain, string verb, Exception cause);
+
+    private sealed class Outdated;
 
     private static class Kind<T>
     {

@@ -50,6 +50,7 @@ internal sealed class DocumentGrainStorage(
 
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
+        Fence?.RequireCurrent(grainId);
         await WhenVersionIsKnown(cancellationToken);
         HeldJournal? journal = Fence?.JournalOf<T>(grainId);
         ReadOnlyMemory<byte> earlier = await ReadReplacedAsync<T>(stateName, grainId, grainState.ETag, cancellationToken);
@@ -75,6 +76,7 @@ internal sealed class DocumentGrainStorage(
 
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
+        Fence?.RequireCurrent(grainId);
         string name = nameOf(stateName, grainId);
 
         // An empty document hides the state under an earlier name.

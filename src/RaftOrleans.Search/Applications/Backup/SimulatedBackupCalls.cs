@@ -125,6 +125,9 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
                 () => $"a restore has stopped group '{group}' for a state of {snapshot.Length} bytes, and {silo} has room for {calls._kept.FreeBytes}");
         }
 
+        /// <summary>The simulated callers hold no state.</summary>
+        public Task ForgetAsync(string[] groups, string[]? grainTypes) => Task.CompletedTask;
+
         public Task<SiloRoom> MeasureAsync(string[] groups) => Task.FromResult(new SiloRoom(
             long.MaxValue,
             long.MaxValue,
@@ -169,6 +172,8 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
         public Task<bool> IsEmptyAsync(string group, string machine) => calls.CallAsync(from, to, CallTimeout, silo => silo.IsEmptyAsync(group, machine));
 
         public Task KeepAsync() => TellAsync(silo => silo.KeepAsync());
+
+        public Task ForgetAsync(string[] groups, string[]? grainTypes) => TellAsync(silo => silo.ForgetAsync(groups, grainTypes));
 
         public Task BuildAsync(StateOrder order) => TellAsync(silo => silo.BuildAsync(order));
 

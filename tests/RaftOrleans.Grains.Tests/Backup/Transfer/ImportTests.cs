@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
-using Orleans.Storage;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
 using static RaftOrleans.Grains.Tests.Transfer.TransferCluster;
@@ -91,17 +90,19 @@ public sealed class ImportTests(TransferCluster cluster)
     }
 
     [Fact]
-    public async Task An_active_grain_sees_an_import_after_its_next_write_has_failed()
+    public async Task An_active_grain_has_the_imported_state_when_the_import_returns()
     {
         INotebook notebook = cluster.Grains.GetGrain<INotebook>("active import");
         await notebook.WriteAsync("before");
 
         await cluster.ImportAsync("""{"state":"notes","type":"notebook","key":"active import","json":{"Lines":["imported"]}}""", new RaftImportOptions { Overwrite = true });
 
-        Assert.Equal(["before"], await notebook.ReadAsync());
-        await Assert.ThrowsAsync<InconsistentStateException>(() => notebook.WriteAsync("lost"));
-        await ApplicationCluster.UntilAsync(static () => Notebook.Ends.ContainsKey("active import"), "the grain is deactivated");
-        Assert.Equal(["imported"], await notebook.ReadAsync());
+        await notebook.WriteAsync("after");
+        await notebook.DraftAsync("in memory");
+        await cluster.ImportAsync(Line("of another type", "1"));
+
+        Assert.Equal(["imported", "after", "in memory"], await notebook.ReadAsync());
+        Assert.Equal(1, Notebook.Ends["active import"]);
     }
 
     [Fact]

@@ -5,7 +5,8 @@ namespace RaftOrleans.Lab;
 /// <para>1. It verifies the archive, checks that the states load and fit into the silos, and that the groups are empty. Nothing has changed yet.</para>
 /// <para>2. It stops all groups (<see cref="RestoreMark"/>). So no caller ever sees restored groups beside old ones.</para>
 /// <para>3. It seeds one group after the other, and then waits until each has a majority.</para>
-/// <para>4. It lets the earlier data go. Until then, <see cref="UndoAsync"/> puts that back.</para>
+/// <para>4. It has the silos forget what they have read before.</para>
+/// <para>5. It lets the earlier data go. Until then, <see cref="UndoAsync"/> puts that back.</para>
 /// <para>A repetition finds the marks of the interrupted run, and continues it.</para>
 /// </remarks>
 /// <param name="run">A random number.</param>
@@ -63,7 +64,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     private Source SourceOf(ArchiveReader archive) =>
         new(archive.Manifest.Id, archive.Manifest.Time, (_, image, take) => archive.ReadAsync(image, take, cancellationToken));
 
-    /// <summary>Steps 2 to 4.</summary>
+    /// <summary>Steps 2 to 5.</summary>
     private async Task RestoreAsync(Source source, Work[] all, Guid own)
     {
         Work[] groups = Array.FindAll(all, group => !group.IsDoneBy(own));
@@ -84,6 +85,12 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
             foreach (int place in Enumerable.Range(0, groups.Length))
             {
                 await WaitForMajorityAsync(groups[place], () => AdvanceAsync(marks, place));
+            }
+
+            string[] replaced = [.. all.Where(static group => group.Standing is not null).Select(static group => group.Target.Name)];
+            if (replaced.Length > 0)
+            {
+                await _steps.ForgetAsync(replaced, grainTypes: null);
             }
 
             await ReleaseAsync(all.Where(group => group.IsDoneBy(own)).Select(static group => (group, group.Standing!.Mark!)).Concat(groups.Zip(marks)));
@@ -160,7 +167,12 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     {
         int build = ++_builds;
         RestoreFloor floor = RestoreFloor.At(time.GetUtcNow(), source.Time);
-        await silo.BuildAsync(new StateOrder(build, group.Target.Name, group.Machine, floor, group.Target.Storage) { TrialRoom = trialRoom });
+        await silo.BuildAsync(new StateOrder(build, group.Target.Name, group.Machine, floor, group.Target.Storage)
+        {
+            TrialRoom = trialRoom,
+            AcceptsAnyResult =
+                _steps.Site.Registered.Any(one => one.Name == group.Target.Name && one.Options.CompareInterval == TimeSpan.Zero),
+        });
         foreach (int image in group.Target.Sources)
         {
             await source.ReadAsync(group, image, piece => silo.UploadAsync(build, piece));

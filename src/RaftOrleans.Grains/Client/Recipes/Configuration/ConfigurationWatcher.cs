@@ -15,7 +15,7 @@ internal sealed partial class ConfigurationWatcher(
     Func<CancellationToken, Task<bool>> isRestoring,
     TimeProvider time,
     ILogger logger)
-    : IHostedService, IHealthCheck, IDisposable
+    : IHostedService, IHealthCheck, IHeldData, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -25,6 +25,7 @@ internal sealed partial class ConfigurationWatcher(
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly AsyncGate _reading = new();
     private Task _watching = Task.CompletedTask;
     private volatile string? _problem = "the shared values have not arrived yet";
 
@@ -56,6 +57,9 @@ internal sealed partial class ConfigurationWatcher(
         string problems = Diagnostic.All(options.Problems.Prepend(_problem).OfType<string>());
         return Task.FromResult(problems.Length == 0 ? HealthCheckResult.Healthy("the shared values are in use") : HealthCheckResult.Degraded(problems));
     }
+
+    public Task ForgetAsync(string[] groups, string[]? grainTypes) =>
+        groups.Contains(client.Name) && _ready.Task.IsCompletedSuccessfully ? RefreshAsync(_stop.Token) : Task.CompletedTask;
 
     private async Task WatchAsync(CancellationToken stop)
     {
@@ -102,18 +106,35 @@ internal sealed partial class ConfigurationWatcher(
         ReadAnswer change = await client.AskWithoutLimitAsync(AnyQuery, stop);
         for (bool isFirst = true; ; isFirst = false)
         {
-            ConfigurationEntries entries = await ConfigurationEntries.ReadAsync(query => client.AskWithoutLimitAsync(query, stop));
-            if (provider.Use(entries.ToValues()))
-            {
-                Announce();
-            }
-            else if (isFirst)
+            if (!await RefreshAsync(stop) && isFirst)
             {
                 _problem = null;
             }
 
             _ready.TrySetResult();
             change = await client.AskAfterChangeAsync(AnyQuery, change, stop);
+        }
+    }
+
+    /// <summary>One at a time, so that earlier values never replace later ones.</summary>
+    /// <returns>Whether the values have changed.</returns>
+    private async Task<bool> RefreshAsync(CancellationToken stop)
+    {
+        await _reading.EnterAsync(stop);
+        try
+        {
+            ConfigurationEntries entries = await ConfigurationEntries.ReadAsync(query => client.AskWithoutLimitAsync(query, stop));
+            if (!provider.Use(entries.ToValues()))
+            {
+                return false;
+            }
+
+            Announce();
+            return true;
+        }
+        finally
+        {
+            _reading.Leave();
         }
     }
 
