@@ -123,8 +123,8 @@ public sealed record RaftOptions
     public TimeSpan CompareInterval { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Whether the group stops when its copies differ and it cannot replace a minority without interruption. Default false: it continues and
-    /// reports the difference.
+    /// Whether the group stops when its copies differ and it cannot replace a minority without interruption. Otherwise it continues and
+    /// reports the difference. In an application it is on, and only the setting turns it off.
     /// </summary>
     public bool StopWhenCopiesDiffer { get; init; }
 

@@ -61,10 +61,11 @@ public sealed class HostKeysTests
             HeartbeatInterval = TimeSpan.FromMilliseconds(70),
             SnapshotEntries = 77,
             PreVote = false,
+            StopWhenCopiesDiffer = true,
         };
         Assert.Equal(expected, await OptionsOfAsync("usual"));
         Assert.Equal(expected with { MaxCommandBytes = 16 << 20 }, await OptionsOfAsync("orleans-reminders"));
-        Assert.Equal(RaftOptions.Default, await OptionsOfAsync("chosen"));
+        Assert.Equal(RaftOptions.Default with { StopWhenCopiesDiffer = true }, await OptionsOfAsync("chosen"));
         await host.StopAsync();
 
         async Task<RaftOptions> OptionsOfAsync(string group)

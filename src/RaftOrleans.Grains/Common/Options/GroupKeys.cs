@@ -41,12 +41,14 @@ internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value
 
     /// <summary>
     /// Changes a group that has the default options of typed groups, recipes, grain storage or reminders. Options that the application has
-    /// chosen stay, and so do those of a grain directory, which must fit its lease.
+    /// chosen stay, and so do those of a grain directory, which must fit its lease. Only a key turns the stop on differing copies off.
     /// </summary>
     public GroupSpecification ApplyTo(GroupSpecification group)
     {
         bool hasDefaults = group.Options == LibraryDefaults.Options || group.Options == new RaftProviderOptions().Raft;
-        return group with { Options = Change(hasDefaults ? ApplyTo(group.Options) : group.Options) };
+        RaftOptions options = hasDefaults ? ApplyTo(group.Options) : group.Options;
+        bool stops = ApplyTo(RaftOptions.Default with { StopWhenCopiesDiffer = true }).StopWhenCopiesDiffer;
+        return group with { Options = Change(options with { StopWhenCopiesDiffer = stops }) };
     }
 
     /// <summary>Adds the change of a test, which follows the keys and applies to every group.</summary>

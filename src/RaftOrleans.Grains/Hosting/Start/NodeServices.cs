@@ -35,6 +35,7 @@ internal static class NodeServices
         Admission.AddTo(services);
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
+        SiloWorker.Add<StopOnDifference>(services);
         services.AddSingleton<IHeldData, ReplacedStates>();
         services.AddSingleton<GroupFit>().AddFromExisting<ISiloPart, GroupFit>();
         services.AddSingleton<SiloNodes>();

@@ -22,10 +22,12 @@ public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixtur
 
         // This check wakes no group.
         await _silos.UntilHealthAsync(1, "raft-nodes", HealthStatus.Degraded, "differ in 'Last' after entry");
-        await _silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Degraded, "differ in 'Last' after entry");
+        await _silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Unhealthy, "differ in 'Last' after entry");
         Assert.Contains(_silos.Logged, static line => line.StartsWith("Error", StringComparison.Ordinal) && line.Contains("'stamps' reports that copies differ", StringComparison.Ordinal));
         Assert.InRange(measured.Sums["raft.copies.differences"], 1, 3);
-        Assert.Equal(2, await _silos.Any.Get<IRaftGroup<Stamps>>().SendAsync(new Stamp()));
+        await _silos.UntilAsync(
+            async () => (await _silos.Group("stamps").GetStatusAsync()).Nodes.All(static node => node.Stop == NodeStop.GroupDiffers),
+            "no node answers any more");
     }
 
     [Fact]
