@@ -35,7 +35,7 @@ internal static class CopyNoteCodec
         writer.Unsigned(note.Digests.Length);
         foreach (CopyDigest digest in note.Digests)
         {
-            Write(ref writer, digest);
+            WriteDigest(ref writer, digest);
         }
 
         writer.Unsigned((long)note.Order);
@@ -56,7 +56,8 @@ internal static class CopyNoteCodec
         }
     }
 
-    private static void Write(ref CodecWriter writer, CopyDigest digest)
+    /// <summary>A <see cref="RecordedDigest"/> stores these bytes.</summary>
+    public static void WriteDigest(ref CodecWriter writer, CopyDigest digest)
     {
         writer.Unsigned(digest.Index);
         writer.Signed((long)digest.Build);
@@ -78,7 +79,7 @@ internal static class CopyNoteCodec
         Finding = reader.Flag("whether copies differ") ? ReadFinding(ref reader) : null,
     };
 
-    private static CopyDigest ReadDigest(ref CodecReader reader) => new(
+    public static CopyDigest ReadDigest(ref CodecReader reader) => new(
         reader.Unsigned("the index of a digest"),
         (ulong)reader.Signed("a build"),
         reader.Signed("the index before the answers"),

@@ -80,7 +80,7 @@ internal static class CopyVerdicts
         : stopsAll ? CopyOrder.Stop
         : CopyOrder.Continue;
 
-    private static bool IsMajority(Membership members, NodeId[] nodes) => !members.IsEmpty
+    public static bool IsMajority(Membership members, NodeId[] nodes) => !members.IsEmpty
         && SafetyRules.Standard.DecidingSets(members).All(voters => voters.Count(nodes.Contains) >= SafetyRules.Standard.Quorum(voters.Length));
 
     /// <summary>For each part the nodes that have it, in the order of the parts. A whole snapshot is comparable only within one build.</summary>

@@ -10,6 +10,7 @@ internal sealed class Progress(NodeId id)
     public ProgressState State { get; private set; }
     public bool IsProbing { get; private set; } // in the state Probe: whether the one allowed message is under way
     public SnapshotTransfer? Transfer { get; private set; } // in the state Snapshot: the snapshot on its way
+    public long? SnapshotFloor { get; set; } // the entry that the first snapshot of an empty member of a typed group must cover
     public CatchUp? CatchUp { get; set; } // how far a joining member has caught up; null for others
 
     // ---- Sent without an acknowledgement ----------------------------------------------------------------------------
@@ -40,6 +41,7 @@ internal sealed class Progress(NodeId id)
         SentCommit = 0;
         WantedCommit = 0;
         CatchUp = null;
+        SnapshotFloor = null;
         Retries = default;
         Suspicion = default;
         HasForgotten = false;

@@ -72,9 +72,9 @@ public partial class RaftNode
     /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
     private void TakeSnapshotIfDue()
     {
-        if (_state.IsSaving)
+        // The disk gets the changes since the last snapshot, so it must have that first.
+        if (_state.IsSaving || _past?.IsSettledAt(LastApplied) == false)
         {
-            // The disk gets the changes since the last snapshot, so it must have that first.
             return;
         }
 
@@ -84,8 +84,11 @@ public partial class RaftNode
         isLong = Home is { } home
             ? isLong || LogBytesSinceSnapshot >= home.LogBytes || HasShrunk
             : isLong && IsWorthASnapshot() && !(_lends && _now < _restUntil);
-        bool isDue = _isSnapshotWanted || ((_isTrimWanted || _writing.Failure is not null || isLong) && !_writing.IsWaiting(_now));
-        long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
+        bool isDue = _isSnapshotWanted
+            || ((_isTrimWanted || _writing.Failure is not null || isLong || IsPastDue) && !_writing.IsWaiting(_now));
+
+        // After a stop, a node that has stopped earlier gets the snapshot, and not the commands that it has missed.
+        long trailing = _isTrimWanted || _past?.StopIndex is not null ? 0 : _options.SnapshotTrailing;
         _isSnapshotWanted = _isTrimWanted = false;
         if (!isDue || applied == 0 || _taking is not null || _state.Machine is IPreviewsLog { Objection: not null })
         {

@@ -20,7 +20,7 @@ public partial class RaftNode
     /// <summary>Why the host must end this node, after it has sent the node's messages; null while the node may run.</summary>
     internal CopyDiffersException? Halt { get; private set; }
 
-    private bool Compares => _copy is not null && _options.CompareInterval > TimeSpan.Zero && _peers.Length > 0;
+    private bool Compares => _copy is not null && _options.CompareInterval > TimeSpan.Zero && (_peers.Length > 0 || _past is not null);
 
     private TimeSpan DigestDeadline => _now + Slowed(DigestTimeout) + (_copy!.LastCost / 4);
 
@@ -42,6 +42,11 @@ public partial class RaftNode
         _state.HashAnswers();
         _copy = new OwnCopy(_state, LastApplied);
         _rounds = new CopyRounds();
+        if (_state.Machine is IPreviewsLog { GuardsPast: true })
+        {
+            GuardPast();
+        }
+
         if (Home is not null)
         {
             // A silo that starts has better uses for its disk.
@@ -170,7 +175,11 @@ public partial class RaftNode
             finding = CopyVerdicts.Decide(difference, round.Index, _copy!.Build, finding, hasComeBack);
             _differedAt = _now;
         }
-        else if (finding is not null && compared == Membership.All.Count() && CopyVerdicts.IsOver(finding, Membership, _copy!.Build, _now - _differedAt))
+        else if (finding is null)
+        {
+            RecordDigest(digests);
+        }
+        else if (compared == Membership.All.Count() && CopyVerdicts.IsOver(finding, Membership, _copy!.Build, _now - _differedAt))
         {
             finding = null;
         }
@@ -224,7 +233,9 @@ public partial class RaftNode
         }
 
         StateToHash work = _copy.Take(new LogPosition(LastApplied, _log.TermAt(LastApplied)), _now);
-        if (TryHashAsStandby(work))
+
+        // No caller gets an answer before a replay is checked.
+        if (_past?.Awaited?.Index != LastApplied && TryHashAsStandby(work))
         {
             return;
         }
@@ -258,6 +269,7 @@ public partial class RaftNode
 
     private void PassOn(CopyDigest digest)
     {
+        _past?.Check(digest);
         if (Role == Role.Leader)
         {
             if (_rounds!.Find(digest.Index) is { } round)

@@ -129,7 +129,7 @@ public partial class RaftNode
         }
 
         LetStandbyCatchUp();
-        if (_loan is null && !IsWaitingForStandby && !WaitsForSave && !MayGatherEntries && (LastApplied < CommitIndex || _queries.Count > 0))
+        if (_loan is null && !IsWaitingForStandby && !WaitsForSave && !MayGatherEntries && (LastApplied < CommitIndex || HasQueries))
         {
             LendToHandlers();
         }
@@ -153,7 +153,12 @@ public partial class RaftNode
     {
         long count = Math.Min(CommitIndex, _copy?.NextAsked ?? long.MaxValue) - LastApplied;
         ReadOnlyMemory<LogEntry> entries = count > 0 ? _log.Slice(LastApplied + 1, (int)Math.Min(count, MaxAppliedAtOnce)) : default;
-        WaitingQuery[] queries = _queries.Count <= MaxQueriesAtOnce ? _queries.ToArray() : [.. _queries.Take(MaxQueriesAtOnce)];
+        WaitingQuery[] queries = [];
+        if (HasQueries)
+        {
+            queries = _queries.Count <= MaxQueriesAtOnce ? _queries.ToArray() : [.. _queries.Take(MaxQueriesAtOnce)];
+        }
+
         Lend(new HandlerLoan(_state, LastApplied, entries, queries, _options.HeartbeatInterval));
     }
 

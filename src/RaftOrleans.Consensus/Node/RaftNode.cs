@@ -118,6 +118,7 @@ public partial class RaftNode
 
     // ---- Comparing copies; also Halt --------------------------------------------------------------------------------
     private OwnCopy? _copy; // its digests; null where the host does not compare
+    private OwnPast? _past; // the digests in its log; null unless the group is typed
     private CopyRounds? _rounds; // leader: the comparisons in flight
     private ImmutableArray<CopyDigest> _owedDigests = []; // follower: they wait for the next reply to the leader
     private CopyFinding? _finding; // the difference that the group reports
@@ -326,7 +327,7 @@ public partial class RaftNode
             return;
         }
 
-        long snapshotIndex = _snapshot?.Last.Index ?? 0;
+        long snapshotIndex = SnapshotIndex;
         Invariant(_log.Base.Index <= snapshotIndex);
         Invariant(snapshotIndex <= LastApplied);
         Invariant(LastApplied <= CommitIndex);

@@ -75,12 +75,30 @@ internal sealed class GroupImage
     /// <summary>Applies it to an empty state machine, as a starting node does.</summary>
     /// <exception cref="InvalidDataException">The snapshot belongs to another state machine.</exception>
     /// <exception cref="FormatException">Its sessions are malformed.</exception>
-    public ReplicatedState Replay(IStateMachine machine)
+    /// <exception cref="NewerVersionException">The contract or a recorded digest refuses this build.</exception>
+    /// <param name="isChecked">Whether a <see cref="RecordedDigest"/> counts.</param>
+    public ReplicatedState Replay(IStateMachine machine, bool isChecked = true) =>
+        Replay(machine, isChecked, continues: static _ => true)!;
+
+    /// <inheritdoc cref="Replay(IStateMachine, bool)"/>
+    /// <param name="continues">Is asked before each entry.</param>
+    /// <returns>Null if it has said no.</returns>
+    public ReplicatedState? Replay(IStateMachine machine, bool isChecked, Func<LogEntry, bool> continues)
     {
         ReplicatedState state = new(machine, SafetyRules.Standard, Snapshot);
+        CopyDigest? recorded = isChecked && Entries.LastOrDefault(RecordedDigest.IsIn) is { } last ? RecordedDigest.Decode(last) : null;
         foreach (LogEntry entry in Entries)
         {
+            if (!continues(entry))
+            {
+                return null;
+            }
+
             state.Apply(entry);
+            if (entry.Index == recorded?.Index)
+            {
+                RecordedDigest.Require(recorded, state);
+            }
         }
 
         MachineFailures.ThrowIfObjecting(machine);

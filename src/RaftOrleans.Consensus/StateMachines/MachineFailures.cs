@@ -16,6 +16,9 @@ internal interface IPreviewsLog
     /// </summary>
     string? Objection { get; }
 
+    /// <summary>Whether the node keeps other handlers from changing the past; see <see cref="OwnPast"/>.</summary>
+    bool GuardsPast { get; }
+
     /// <summary>Looks ahead when the node starts, before it votes, writes or applies.</summary>
     /// <param name="commands">The commands without a session that follow the snapshot. They may not be committed.</param>
     /// <returns>The <see cref="Objection"/> that it will have after them.</returns>

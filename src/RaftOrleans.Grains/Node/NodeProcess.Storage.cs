@@ -1,3 +1,5 @@
+using System.Reflection.Metadata;
+
 namespace RaftOrleans.Grains;
 
 /// <content>Its disk.</content>
@@ -72,6 +74,7 @@ internal sealed partial class NodeProcess
             RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now, bug?.Rules)
             {
                 IsTracing = true,
+                IsCodeEdited = MetadataUpdater.IsSupported,
                 ChecksMemory = environment.ChecksMemory,
                 MaxSnapshotBytes = environment.MaxSnapshotBytes,
                 FindLack = environment.FindLack,

@@ -36,6 +36,14 @@ internal sealed partial class NodeServer
         return isTrimmed;
     }
 
+    /// <summary>See <see cref="RaftNode.SavePast"/>. May be called from any thread.</summary>
+    /// <remarks>A node that a user has stopped stays as it is.</remarks>
+    public async Task<bool?> SavePastAsync(bool waitsForCommit)
+    {
+        await _turns;
+        return _process is { IsRunning: true, Core.StateMachine: IPreviewsLog } process ? process.SavePast(waitsForCommit) : true;
+    }
+
     /// <summary>The status of a node that was crashed before this activation.</summary>
     private async Task<NodeStatus> PeekAsync()
     {

@@ -1,8 +1,11 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>Callers send numbered commands to a typed group, ask it and watch it. Every eighth seed is a <see cref="RefactoringRun"/> instead.</summary>
+/// <summary>Callers send numbered commands to a typed group, ask it and watch it.</summary>
+/// <remarks>Of eight seeds, one is a <see cref="RefactoringRun"/> instead, and one a <see cref="HandlerRun"/>.</remarks>
 internal sealed class CommandsWorkload : ApplicationWorkload
 {
+    private const int HandlerSeed = 3, RefactoringSeed = 7;
+
     public override string Name => "commands";
 
     public override IReadOnlyList<LibraryBug> Bugs { get; } =
@@ -11,15 +14,24 @@ internal sealed class CommandsWorkload : ApplicationWorkload
         new("repeats-in-new-session", "a command with an unknown outcome is sent again in the next session", "applied once", new ChangesSession()),
         new("watch-waits-for-index", "a watch waits for a higher index after its group was restored or recreated", "watch", new IgnoresNewHistory()),
         .. RefactoringRun.Bugs,
+        .. HandlerRun.Bugs,
     ];
 
     /// <summary>In every fourth seed, the ledger counts as a large state.</summary>
-    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) =>
-        Refactors(plan) ? RefactoringRun.Adapt(plan, random) : plan.Seed % 4 == 2 ? plan with { Nodes = plan.Nodes.WithStandby() } : plan;
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) => (plan.Seed % 8) switch
+    {
+        RefactoringSeed => RefactoringRun.Adapt(plan, random),
+        HandlerSeed => HandlerRun.Adapt(plan, random),
+        2 or 6 => plan with { Nodes = plan.Nodes.WithStandby() },
+        _ => plan,
+    };
 
-    public override Task RunAsync(ApplicationWorld world) => Refactors(world.Plan) ? new RefactoringRun(world).RunAsync() : new Run(world).RunAsync();
-
-    private static bool Refactors(ApplicationPlan plan) => plan.Seed % 8 == 7;
+    public override Task RunAsync(ApplicationWorld world) => (world.Plan.Seed % 8) switch
+    {
+        RefactoringSeed => new RefactoringRun(world).RunAsync(),
+        HandlerSeed => new HandlerRun(world).RunAsync(),
+        _ => new Run(world).RunAsync(),
+    };
 
     /// <summary>Remembers which commands it has applied.</summary>
     internal sealed class Ledger : IApply<Book, Receipt>, IAnswer<CountBooked, int>, IAnswer<ListBooked, int[]>

@@ -24,6 +24,14 @@ public sealed partial class SimulatedNode
     /// <exception cref="ArgumentException">The node does not take this; the caller's mistake, and nothing has happened.</exception>
     internal void Input(string what, Action<RaftNode, TimeSpan> input) => Guarded(what, () => _host.Input(what, input));
 
+    /// <inheritdoc cref="NodeHost.SavePast"/>
+    internal bool? SavePast(bool waitsForCommit)
+    {
+        bool? isSaved = null;
+        Guarded("snapshot", () => isSaved = _host.SavePast(waitsForCommit));
+        return isSaved;
+    }
+
     internal void Propose(ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer)
     {
         if (_group.Audit is { } audit)

@@ -16,6 +16,8 @@ internal sealed partial class TypedMachine<TState>
 
     public string? Objection => Model.ReloadRefusal ?? _verdict.Objection;
 
+    public bool GuardsPast => Rules.GuardsPast;
+
     /// <summary>Whether there is an objection, and the log on the node's disk has not shown the rollback that lifts it.</summary>
     private bool MayMisread => _verdict.Objection is not null && _agreed!.Revision > _previewedRevision;
 

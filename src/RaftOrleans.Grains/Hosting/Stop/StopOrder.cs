@@ -12,6 +12,7 @@ internal sealed partial class StopOrder(
     StopStages stages,
     StoppingSilos others,
     UnsavedGrains unsaved,
+    LastSnapshots snapshots,
     ISiloStatusOracle silo,
     IEnumerable<RequiredMachine> machines,
     IOptions<HostOptions> host,
@@ -36,6 +37,7 @@ internal sealed partial class StopOrder(
         .AddSingleton<StoppingSilos>()
         .AddSingleton<StoppingClients>()
         .AddSingleton<UnsavedGrains>()
+        .AddSingleton<LastSnapshots>()
         .AddSingleton<ApplicationGrains>()
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
@@ -90,6 +92,11 @@ internal sealed partial class StopOrder(
         else if (_wasLate)
         {
             unsaved.Log(grains.Unfinished);
+        }
+
+        if (IsOrderly(timeout))
+        {
+            await snapshots.TakeAsync(RoundTimeout, timeout);
         }
 
         stages.Reach(StopStage.NodesStop);

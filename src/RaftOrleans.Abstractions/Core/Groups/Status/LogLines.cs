@@ -35,6 +35,7 @@ public static class LogLines
             return entry.Kind switch
             {
                 EntryKind.Command => machine.Describe(entry.Command),
+                EntryKind.NoOp when RecordedDigest.IsIn(entry) => $"DIGEST after entry {RecordedDigest.Decode(entry).Index}",
                 EntryKind.NoOp => "no-op",
                 EntryKind.Membership => $"MEMBERS {MembershipCodec.Decode(entry.Command)}",
                 EntryKind.OpenSession => "OPEN SESSION",

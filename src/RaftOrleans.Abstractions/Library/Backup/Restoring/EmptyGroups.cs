@@ -10,7 +10,7 @@ internal static class EmptyGroups
 
     /// <summary>Whether the state is that of a new state machine. Locks do not count, because they end with a restore anyway.</summary>
     public static bool IsEmpty(GroupImage image, Func<IStateMachine> create) =>
-        (image.Snapshot?.EstimatedBytes ?? 0) <= MaxBytes && image.Replay(create()).Machine switch
+        (image.Snapshot?.EstimatedBytes ?? 0) <= MaxBytes && image.Replay(create(), isChecked: false).Machine switch
         {
             LockMachine => true,
             DocumentStore store => store.Documents.All(static document => Encoding.UTF8.GetString(document.Key) is StorageSpread.CountName or StorageSpread.MarkName),

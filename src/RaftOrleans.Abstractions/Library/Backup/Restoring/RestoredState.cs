@@ -24,7 +24,9 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
     {
         _state = null;
         IStateMachine machine = create(order.StateMachine);
-        (_state, _guess) = order.TrialRoom is { } room ? StateTrial.Load(image, machine, room) : (image.Replay(machine), null);
+        (_state, _guess) = order.TrialRoom is { } room
+            ? StateTrial.Load(image, machine, room, !order.AcceptsAnyResult)
+            : (image.Replay(machine, !order.AcceptsAnyResult), null);
         if (_state is null)
         {
             return this;

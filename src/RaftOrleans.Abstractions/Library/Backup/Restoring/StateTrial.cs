@@ -8,12 +8,12 @@ internal static class StateTrial
 
     /// <param name="room">The memory for the state, beside the image.</param>
     /// <returns>The state if it fits; otherwise what it would probably need.</returns>
-    public static (ReplicatedState? State, StateWeight? Guess) Load(GroupImage image, IStateMachine machine, long room)
+    public static (ReplicatedState? State, StateWeight? Guess) Load(GroupImage image, IStateMachine machine, long room, bool isChecked)
     {
         (long first, long log) = (image.Snapshot?.Length ?? 0, image.Entries.Sum(static entry => (long)entry.Command.Length));
         if (machine is not (IHasStandby and IHasQuota typed))
         {
-            return first + log > room ? (null, new StateWeight(first + log, first + log)) : (image.Replay(machine), null);
+            return first + log > room ? (null, new StateWeight(first + log, first + log)) : (image.Replay(machine, isChecked), null);
         }
 
         if (QuotaPolicy.MemoryOf(new StateUse(first, null), isTyped: true) is var least && least > room)
@@ -21,9 +21,12 @@ internal static class StateTrial
             return (null, new StateWeight(least, first));
         }
 
-        ReplicatedState state = new(machine, SafetyRules.Standard, image.Snapshot);
         (long applied, long measured) = (0, 0);
-        foreach (LogEntry entry in image.Entries)
+        StateWeight? guess = null;
+        ReplicatedState? state = image.Replay(machine, isChecked, MayFit);
+        return (state, guess);
+
+        bool MayFit(LogEntry entry)
         {
             if (applied - measured > room / Portions && machine is not IPreviewsLog { Objection: not null })
             {
@@ -33,15 +36,13 @@ internal static class StateTrial
                 {
                     // The rest of the log probably adds as much for each byte as its start.
                     long bytes = use.Bytes + (long)((double)Math.Max(0, use.Bytes - first) * (log - applied) / applied);
-                    return (null, new StateWeight(bytes * QuotaPolicy.WeightOf(use, isTyped: true), bytes));
+                    guess = new StateWeight(bytes * QuotaPolicy.WeightOf(use, isTyped: true), bytes);
+                    return false;
                 }
             }
 
-            state.Apply(entry);
             applied += entry.Command.Length;
+            return true;
         }
-
-        MachineFailures.ThrowIfObjecting(machine);
-        return (state, null);
     }
 }

@@ -11,6 +11,9 @@ internal class ContractRules
     /// <summary>A log is replayed on the state with which the group began, whatever the initializers say today.</summary>
     public virtual bool BeginsWithStoredState => true;
 
+    /// <summary>A new handler meets no earlier command, or is refused if it gives another result.</summary>
+    public virtual bool GuardsPast => true;
+
     /// <summary>A refused build must not take words away from the old silos before its node has learned of the contract.</summary>
     public virtual bool IgnoresRefusedNodes => true;
 

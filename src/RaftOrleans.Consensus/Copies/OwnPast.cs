@@ -1,0 +1,94 @@
+namespace RaftOrleans.Consensus;
+
+/// <summary>What keeps a node of a typed group from changing the past with other handlers.</summary>
+/// <remarks>
+/// A snapshot spares the next build the earlier commands. If it meets them anyway, a <see cref="RecordedDigest"/> judges its result.
+/// </remarks>
+/// <param name="savesEachDigest">Whether a snapshot follows each recorded digest.</param>
+internal sealed class OwnPast(bool savesEachDigest)
+{
+    private CopyDigest? _latest;
+    private long _checkedIndex = -1;
+
+    /// <summary>The recorded digest that the node must reach next; null if none is ahead of it.</summary>
+    public CopyDigest? Awaited { get; private set; }
+
+    /// <summary>The last command that the node has applied since it started; 0 for none.</summary>
+    public long LastCommand { get; private set; }
+
+    /// <summary>The entry that the next snapshot must cover, and as soon as it is applied.</summary>
+    public long SnapshotFloor { get; set; }
+
+    /// <summary>The last command of the log when the host began to stop; null before.</summary>
+    public long? StopIndex { get; set; }
+
+    /// <summary>The write that hands the snapshot of the stop to the host; null until that is taken.</summary>
+    public long? StopTicket { get; set; }
+
+    public static bool IsCommand(EntryKind kind) => kind is EntryKind.Command or EntryKind.SessionCommand;
+
+    /// <summary>A stopping node helps to commit no command that its last snapshot will lack.</summary>
+    public bool Declines(ReadOnlySpan<LogEntry> entries)
+    {
+        if (StopIndex is null)
+        {
+            return false;
+        }
+
+        foreach (LogEntry entry in entries)
+        {
+            if (entry.Index > StopIndex && IsCommand(entry.Kind))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Notes an entry of the log. The comparison of copies covers a digest that the node has passed.</summary>
+    /// <param name="applied">The last entry that the state may have reached.</param>
+    public void Note(LogEntry entry, long applied)
+    {
+        if (RecordedDigest.IsIn(entry))
+        {
+            _latest = RecordedDigest.Decode(entry);
+            Awaited ??= _latest.Index >= applied ? _latest : null;
+        }
+    }
+
+    /// <summary>The log may have lost the latest digest, so the next one is recorded in any case.</summary>
+    public void NoteTruncation() => _latest = null;
+
+    public void NoteApplied(LogEntry entry)
+    {
+        if (IsCommand(entry.Kind))
+        {
+            LastCommand = entry.Index;
+        }
+        else if (savesEachDigest && RecordedDigest.IsIn(entry))
+        {
+            SnapshotFloor = Math.Max(SnapshotFloor, LastCommand);
+        }
+    }
+
+    /// <summary>Takes a digest of the node's own state. One without parts, as after a leader's snapshot, ends the wait too.</summary>
+    /// <exception cref="NewerVersionException">It is the awaited one, and differs.</exception>
+    public void Check(CopyDigest own)
+    {
+        if (Awaited is { } awaited && awaited.Index == own.Index)
+        {
+            RecordedDigest.Require(awaited, own);
+            (_checkedIndex, Awaited) = (own.Index, _latest?.Index > own.Index ? _latest : null);
+        }
+    }
+
+    /// <summary>Whether no digest may still refute the state after an entry.</summary>
+    /// <remarks>A snapshot of a wrong state would replace the only right data.</remarks>
+    public bool IsSettledAt(long index) => Awaited is null || index == _checkedIndex;
+
+    /// <summary>Whether the log lacks this state. A digest changes no state, so it causes no further one.</summary>
+    /// <remarks>A replay records nothing before it is checked. Otherwise a wrong build would become the measure of the right one.</remarks>
+    public bool Lacks(CopyDigest digest) =>
+        Awaited is null && (_latest is null || (digest.Index > _latest.Index && !_latest.Parts.SequenceEqual(digest.Parts)));
+}

@@ -1,0 +1,132 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+using static RaftOrleans.Simulation.HandlerRun;
+
+namespace RaftOrleans.Simulation.Tests;
+
+/// <summary>A group has taken ten payments of 10 with a fee of 2. Its nodes are killed, and get another build.</summary>
+public sealed class NewHandlerTests
+{
+    private const string Group = "till";
+
+    private static readonly TimeSpan Settle = TimeSpan.FromSeconds(11);
+
+    private Func<IStateMachine> _build = static () => new TypedMachine<Cheap.Till>();
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Another_fee_is_refused_and_the_earlier_build_finds_its_data(int nodes) => Run(nodes, async (lab, group, till) =>
+    {
+        NodeStatus[] refused = [.. (await DeployAsync<Dear.Till>(lab, group)).Where(static node => node.Health == NodeHealth.Crashed)];
+
+        Assert.True(2 * refused.Length > nodes);
+        Assert.All(refused, static node => Assert.Equal(NodeStop.NewerVersion, node.Stop));
+        Assert.Matches("would change the past.*value of '.*Sum'.*run the earlier build", refused[0].Failure);
+        await Assert.ThrowsAsync<TimeoutException>(() => till.AskAsync(new Balance()));
+
+        await DeployAsync<Cheap.Till>(lab, group);
+        Assert.Equal(120, await till.AskAsync(new Balance()));
+    });
+
+    [Fact]
+    public void A_replay_that_takes_many_turns_records_no_digest_of_its_own()
+    {
+        OwnPast past = new(savesEachDigest: false);
+        CopyDigest right = new(Index: 100, Build: 1, -1, 0, [new CopyPart("Sum", 120)]);
+        past.Note(new LogEntry(101, 1, default, EntryKind.NoOp, RecordedDigest.Encode(right)), applied: 0);
+
+        Assert.False(past.Lacks(right with { Index = 5, Parts = [new CopyPart("Sum", 15)] }));
+        past.Check(right);
+        Assert.False(past.Lacks(right with { Index = 5, Parts = [new CopyPart("Sum", 12)] }));
+        Assert.True(past.Lacks(right with { Index = 102, Parts = [new CopyPart("Sum", 132)] }));
+    }
+
+    [Fact]
+    public void A_handler_that_changes_no_stored_result_starts() => Run(3, async (lab, group, till) =>
+    {
+        Assert.All(await DeployAsync<Tidied.Till>(lab, group), static node => Assert.Equal(NodeHealth.Running, node.Health));
+        Assert.Equal(132, await till.SendAsync(new Pay(10)));
+    });
+
+    [Fact]
+    public void A_group_that_does_not_compare_takes_the_new_result() => Run(3, async (lab, group, till) =>
+    {
+        await DeployAsync<Dear.Till>(lab, group);
+        await GroupOptions.ChangeAsync(group, [new(nameof(RaftOptions.CompareInterval), "0s")], CancellationToken.None);
+
+        await DeployAsync<Dear.Till>(lab, group);
+
+        Assert.Equal(150, await till.AskAsync(new Balance()));
+    });
+
+    [Fact]
+    public void A_new_member_with_another_fee_starts_from_a_snapshot() => Run(3, async (lab, group, _) =>
+    {
+        _build = static () => new TypedMachine<Dear.Till>();
+        NodeId added = await group.AddNodeAsync();
+        await group.RequestAsync(new MembershipRequest(new MembershipChange { Learners = [added] }));
+        await lab.DelayAsync(Settle);
+
+        TypedModel<Cheap.Till> model = TypedModel<Cheap.Till>.Instance;
+        ReadAnswer answer = await group.ReadAsync(model.Encode(new Balance()), ReadConsistency.Stale, added);
+        Assert.Equal(120, model.ReadAnswer<long>(answer.Result));
+    });
+
+    [Fact]
+    public void An_idle_group_records_no_further_digest() => Run(3, async (lab, group, _) =>
+    {
+        long last = (await group.GetStatusAsync()).Nodes[0].LastIndex;
+
+        await lab.DelayAsync(3 * Settle);
+
+        Assert.Equal(last, (await group.GetStatusAsync()).Nodes[0].LastIndex);
+    });
+
+    private void Run(int nodes, Func<SimulatedLab, ILabGroup, TypedGroup<Cheap.Till>, Task> test)
+    {
+        StateMachineDefinition machine = TypedMachine.Define<Cheap.Till>() with { Create = () => _build() };
+        SimulatedLab.Run(new SimulatedLabOptions { Seed = 1, StateMachines = new StateMachineRegistry().Register(machine) }, async lab =>
+        {
+            await lab.CreateGroupAsync(
+                new() { Name = Group, Nodes = nodes, StateMachine = machine.Name, Options = LibraryDefaults.Options });
+            SimulatedProcess process = new(lab.World, number: 1, lab.After);
+            SimulatedTransport transport = new(process, Group, () => lab.Groups.GetValueOrDefault(Group), lab);
+            TypedGroup<Cheap.Till> till = new(new GroupClient(Group, transport, process, new ClientOptions()));
+            for (int payment = 0; payment < 10; payment++)
+            {
+                await till.SendAsync(new Pay(10));
+            }
+
+            await lab.DelayAsync(Settle);
+            await test(lab, lab.Group(Group), till);
+        });
+    }
+
+    private async Task<IReadOnlyList<NodeStatus>> DeployAsync<TState>(SimulatedLab lab, ILabGroup group)
+        where TState : class, new()
+    {
+        IReadOnlyList<NodeStatus> nodes = (await group.GetStatusAsync()).Nodes;
+        foreach (NodeStatus node in nodes.Where(static node => node.Health == NodeHealth.Running))
+        {
+            await group.CrashAsync(node.Id);
+        }
+
+        _build = static () => new TypedMachine<TState>();
+        foreach (NodeStatus node in nodes)
+        {
+            await group.RestartAsync(node.Id);
+        }
+
+        await lab.DelayAsync(Settle);
+        return (await group.GetStatusAsync()).Nodes;
+    }
+
+    private static class Tidied
+    {
+        public sealed class Till : Takings, IApply<Pay, long>
+        {
+            public long Apply(Pay command, long index) => Sum += command.Cents > 0 ? command.Cents + Cheap.Fee : 0;
+        }
+    }
+}
