@@ -77,7 +77,12 @@ internal sealed partial class FileWatch(
             }
 
             sound.ToList().ForEach(name => _unrepaired.TryRemove(name, out _));
-            Volatile.Write(ref _failure, null);
+
+            // The other loop may have found foreign files since this pass began.
+            if (Volatile.Read(ref _failure) is not null && log.FindForeignFiles() is null)
+            {
+                Volatile.Write(ref _failure, null);
+            }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
