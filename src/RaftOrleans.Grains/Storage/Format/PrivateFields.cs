@@ -15,6 +15,11 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
 
     public bool HoldsData(FieldInfo field)
     {
+        if (IsGivenOnce(field))
+        {
+            return true;
+        }
+
         if (field.FieldType.IsValueType && !Array.Exists(_methods, method => method.Sets(field)))
         {
             return false;
@@ -57,6 +62,17 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
 
     private static bool IsLock(FieldInfo field) =>
         field.IsInitOnly && (field.FieldType == typeof(object) || field.FieldType == typeof(Lock));
+
+    /// <summary>Whether it keeps what a constructor's arguments give, as in a typed id.</summary>
+    private bool IsGivenOnce(FieldInfo field)
+    {
+        Type type = field.FieldType;
+        bool isFixed = type.IsValueType || type == typeof(string)
+            ? !Array.Exists(_methods, method => method.Assigns(field))
+            : type.IsAssignableTo(typeof(IEnumerable)) && !HoldsDelegates(type) && !Array.Exists(_methods, method => method.Fills(field));
+        return isFixed && field.DeclaringType!.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Any(constructor => constructor.GetParameters().Length > 0 && MethodCode.Computes(constructor, field));
+    }
 
     private bool UsesOnly(MethodEffect method, FieldInfo field) =>
         !Array.Exists(fields, one => one != field && !IsLock(one) && method.Uses(one));

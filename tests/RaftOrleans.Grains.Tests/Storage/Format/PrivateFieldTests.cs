@@ -29,6 +29,14 @@ public sealed class PrivateFieldTests
     }
 
     [Fact]
+    public void What_a_constructor_keeps_of_its_arguments_fails_the_write_unless_they_are_stored()
+    {
+        Refuses<Order>("Id._value", static state => state.Id = new OrderId(Guid.AllBitsSet));
+        Refuses<Order>("Mail._text", static state => state.Mail = new Mail("a@b"));
+        Assert.Equal("TEA", _build.Copy(new Title("tea")).ToString());
+    }
+
+    [Fact]
     public void A_cache_that_is_filled_again_keeps_working()
     {
         Assert.Equal(3, Copy<Invalidated>(static state => state.Sum()).Sum());
@@ -150,6 +158,36 @@ public sealed class PrivateFieldTests
         private long _last;
 
         public long Next() => ++_last;
+    }
+
+    private readonly struct OrderId(Guid value)
+    {
+        private readonly Guid _value = value;
+
+        public static implicit operator Guid(OrderId id) => id._value;
+    }
+
+    private sealed class Mail(string address)
+    {
+        private readonly string _text = address;
+
+        public override string ToString() => _text;
+    }
+
+    private sealed class Title(string name)
+    {
+        private readonly string _upper = name.ToUpperInvariant();
+
+        public string Name { get; } = name;
+
+        public override string ToString() => _upper;
+    }
+
+    private sealed class Order
+    {
+        public OrderId Id { get; set; }
+
+        public Mail? Mail { get; set; }
     }
 
     private sealed class Locking
