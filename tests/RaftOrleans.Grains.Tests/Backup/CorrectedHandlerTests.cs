@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
@@ -53,19 +54,18 @@ public sealed class CorrectedHandlerTests
     {
         await using BackedUpCluster cluster = new(1) { AddSum = static services => services.AddRaftGroup<Desk>("desk") };
         await cluster.StartAsync(("Raft:StopWhenCopiesDiffer", "false"));
-        Assert.False(await StopsAsync());
+        using GroupMeasurements measured = new("desk");
+        await cluster.Any.Get<IRaftGroup<Desk>>().SendAsync(new Issue());
+        await cluster.UntilAsync(() => measured.Sums["raft.copies.differences"] > 0, "the difference is found");
+        await cluster.Any.Get<IRaftGroup<Desk>>().SendAsync(new Issue());
+
         await cluster.StopAsync();
-        await cluster.StartAsync();
-        await cluster.UntilAsync(StopsAsync, "the option is on");
+        await cluster.StartAsync(0);
 
         IRaftGroup desk = cluster.Any.Get<IRaftGroups>().Group("desk");
-        await desk.ProposeAsync(TypedModel<Desk>.Instance.Encode(new Issue()), within: TimeSpan.FromSeconds(1));
-
         await cluster.UntilAsync(
             async () => (await desk.GetStatusAsync()).Nodes.All(static node => node.Stop == NodeStop.GroupDiffers), "all nodes stop");
         Assert.Contains("no majority agrees", GroupTrouble.Explain(await desk.GetStatusAsync(), ""), StringComparison.Ordinal);
-
-        async Task<bool> StopsAsync() => (await cluster.Any.Get<IRaftGroups>().Group("desk").GetOptionsAsync()).StopWhenCopiesDiffer;
     }
 
     private static IRaftGroup<Till> TillOf(BackedUpCluster cluster) => cluster.Any.Services.GetRequiredService<IRaftGroup<Till>>();

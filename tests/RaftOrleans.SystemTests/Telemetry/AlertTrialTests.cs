@@ -85,7 +85,7 @@ public sealed class AlertTrialTests : IAsyncLifetime
             "RaftOrleans.RegisterSilo",
             $"--urls=http://127.0.0.1:0 --Trial=true --Raft:Data={_directory}/data --Raft:Port={_ports[0]} --Raft:GatewayPort={_ports[1]}"
             + " --Raft:Quotas:notes=65536 --Orleans:GrainDirectory:Default:ProviderType=Raft"
-            + " --Orleans:GrainStorage:Default:ProviderType=Raft")));
+            + " --Orleans:GrainStorage:Default:ProviderType=Raft --Raft:StopWhenCopiesDiffer=false")));
         await silo.Client.GetStringAsync("/grain/a");
         _timeline.Add(40, await ScrapeAsync(static text => Sum(text, "raft_cluster_groups{") > 0 && Sum(text, "raft_cluster_health") == 0));
 

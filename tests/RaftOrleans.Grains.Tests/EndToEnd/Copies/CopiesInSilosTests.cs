@@ -16,18 +16,16 @@ public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixtur
     [Fact]
     public async Task A_handler_that_reads_the_clock_is_reported_after_its_only_command_with_the_property()
     {
-        using GroupMeasurements measured = new("stamps");
-
         await _silos.Any.Get<IRaftGroup<Stamps>>().SendAsync(new Stamp());
 
         // This check wakes no group.
         await _silos.UntilHealthAsync(1, "raft-nodes", HealthStatus.Degraded, "differ in 'Last' after entry");
         await _silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Unhealthy, "differ in 'Last' after entry");
         Assert.Contains(_silos.Logged, static line => line.StartsWith("Error", StringComparison.Ordinal) && line.Contains("'stamps' reports that copies differ", StringComparison.Ordinal));
-        Assert.InRange(measured.Sums["raft.copies.differences"], 1, 3);
         await _silos.UntilAsync(
             async () => (await _silos.Group("stamps").GetStatusAsync()).Nodes.All(static node => node.Stop == NodeStop.GroupDiffers),
             "no node answers any more");
+        Assert.InRange((await _silos.Cluster.GetReportAsync()).GroupsThatDiffer, 1, 2);
     }
 
     [Fact]
