@@ -16,7 +16,9 @@ builder.UseOrleans(static silo => silo
 
         await call.Invoke();
     }));
-builder.Services.AddSingleton<IConfigureGrainContextProvider, MigrationPrinter>();
+
+// It comes first, because the library ends the rehydration of a grain from another build.
+builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureGrainContextProvider, MigrationPrinter>());
 
 WebApplication app = builder.Build();
 app.MapGet("/probe/{name}", static async (string name, RaftProbes probes) =>
