@@ -8,7 +8,8 @@ public partial class OrleansRelianceTests
     private static readonly string[] ProjectsOnOrleans = ["src/RaftOrleans.Grains", "src/RaftOrleans.Testing"];
 
     /// <summary>They reflect on whatever class an application stores, and look for no part of Orleans.</summary>
-    private static readonly string[] OnStates = ["ClassForm", "ClassLayout", "CollectionCode", "CollectionForm", "MethodEffect"];
+    private static readonly string[] OnStates =
+        ["ClassForm", "ClassLayout", "CollectionCode", "CollectionForm", "MethodEffect", "PrivateFields"];
 
     private static readonly string[][] Rows =
     [
