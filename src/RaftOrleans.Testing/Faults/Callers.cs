@@ -90,7 +90,9 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
                 rest = !hasSucceeded && silos.IsDebugged ? DebuggedRest : Rest;
             }
 
+            // A thread prefers the tasks that it has begun itself. Work that ends at once would starve all timers and silos.
             await Task.Delay(hasSucceeded && Pace == Pace.Busy ? TimeSpan.Zero : rest * random.NextDouble(), CancellationToken.None);
+            await Task.Yield();
         }
     }
 
