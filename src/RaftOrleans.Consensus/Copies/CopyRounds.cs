@@ -43,6 +43,12 @@ internal sealed class CopyRounds
         return isNew;
     }
 
+    public void ForgetKinds()
+    {
+        _kinds.Clear();
+        _described = 0;
+    }
+
     /// <summary>Notes a regular comparison.</summary>
     public void Postpone(TimeSpan until) => (DueAt, _described) = (until, 0);
 

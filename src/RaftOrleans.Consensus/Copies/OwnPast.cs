@@ -5,10 +5,17 @@ namespace RaftOrleans.Consensus;
 /// A snapshot spares the next build the earlier commands. If it meets them anyway, a <see cref="RecordedDigest"/> judges its result.
 /// </remarks>
 /// <param name="savesEachDigest">Whether a snapshot follows each recorded digest.</param>
-internal sealed class OwnPast(bool savesEachDigest)
+/// <param name="lastReplayed">The last command in the log at the node's start; 0 for none.</param>
+internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
 {
     private CopyDigest? _latest;
     private long _checkedIndex = -1;
+    private long _snapshotFloor;
+
+    public long LastReplayed => lastReplayed;
+
+    /// <summary>Whether the group has compared its copies after <see cref="LastReplayed"/>.</summary>
+    public bool IsReplayCompared { get; private set; } = lastReplayed == 0;
 
     /// <summary>The recorded digest that the node must reach next; null if none is ahead of it.</summary>
     public CopyDigest? Awaited { get; private set; }
@@ -16,8 +23,8 @@ internal sealed class OwnPast(bool savesEachDigest)
     /// <summary>The last command that the node has applied since it started; 0 for none.</summary>
     public long LastCommand { get; private set; }
 
-    /// <summary>The entry that the next snapshot must cover, and as soon as it is applied.</summary>
-    public long SnapshotFloor { get; set; }
+    /// <summary>The entry that the snapshot of the stop must cover.</summary>
+    public long StopFloor { get; set; }
 
     /// <summary>The last command of the log when the host began to stop; null before.</summary>
     public long? StopIndex { get; set; }
@@ -26,6 +33,14 @@ internal sealed class OwnPast(bool savesEachDigest)
     public long? StopTicket { get; set; }
 
     public static bool IsCommand(EntryKind kind) => kind is EntryKind.Command or EntryKind.SessionCommand;
+
+    /// <summary>Asks for a snapshot that covers an entry, as soon as that is applied.</summary>
+    public void WantSnapshot(long floor) => _snapshotFloor = Math.Max(_snapshotFloor, floor);
+
+    public bool WantsSnapshot(long snapshot, long applied) =>
+        Math.Max(_snapshotFloor, StopFloor) is var floor && snapshot < floor && applied >= floor;
+
+    public void NoteCompared(long index) => IsReplayCompared |= index >= lastReplayed;
 
     /// <summary>A stopping node helps to commit no command that its last snapshot will lack.</summary>
     public bool Declines(ReadOnlySpan<LogEntry> entries)
@@ -54,6 +69,7 @@ internal sealed class OwnPast(bool savesEachDigest)
         {
             _latest = RecordedDigest.Decode(entry);
             Awaited ??= _latest.Index >= applied ? _latest : null;
+            NoteCompared(_latest.Index);
         }
     }
 
@@ -68,7 +84,7 @@ internal sealed class OwnPast(bool savesEachDigest)
         }
         else if (savesEachDigest && RecordedDigest.IsIn(entry))
         {
-            SnapshotFloor = Math.Max(SnapshotFloor, LastCommand);
+            WantSnapshot(LastCommand);
         }
     }
 

@@ -29,7 +29,7 @@ public partial class RaftNode
     {
         Advance(now);
         HeldState? state = null;
-        if (held is { } last && Role == Role.Leader && Term == last.Term && last.Index >= (_snapshot?.Last.Index ?? 0))
+        if (held is { } last && Role == Role.Leader && Term == last.Term && last.Index >= SnapshotIndex)
         {
             Wake();
             OpenRound();

@@ -21,7 +21,9 @@ public partial class RaftNode
     /// <summary>Lowers <see cref="RaftOptions.SnapshotBytes"/> where memory is short. A quarter of it may trail a snapshot.</summary>
     internal long MaxSnapshotBytes { get; init; } = long.MaxValue;
 
-    private long AppliedSinceSnapshot => LastApplied - (_snapshot?.Last.Index ?? 0);
+    private long SnapshotIndex => _snapshot?.Last.Index ?? 0;
+
+    private long AppliedSinceSnapshot => LastApplied - SnapshotIndex;
 
     /// <summary>Takes a snapshot of the applied state and compacts the log; does nothing if there is one already.</summary>
     public void TakeSnapshot(TimeSpan now)
@@ -69,6 +71,15 @@ public partial class RaftNode
         }
     }
 
+    private bool IsLogLong()
+    {
+        bool isLong = (_options.SnapshotEntries > 0 && AppliedSinceSnapshot >= _options.SnapshotEntries)
+            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= Math.Min(_options.SnapshotBytes, MaxSnapshotBytes));
+        return Home is { } home
+            ? isLong || LogBytesSinceSnapshot >= home.LogBytes || HasShrunk
+            : isLong && IsWorthASnapshot() && !(_lends && _now < _restUntil);
+    }
+
     /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
     private void TakeSnapshotIfDue()
     {
@@ -78,21 +89,22 @@ public partial class RaftNode
             return;
         }
 
-        long applied = AppliedSinceSnapshot;
-        bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
-            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= Math.Min(_options.SnapshotBytes, MaxSnapshotBytes));
-        isLong = Home is { } home
-            ? isLong || LogBytesSinceSnapshot >= home.LogBytes || HasShrunk
-            : isLong && IsWorthASnapshot() && !(_lends && _now < _restUntil);
+        bool isLong = IsLogLong();
         bool isDue = _isSnapshotWanted
             || ((_isTrimWanted || _writing.Failure is not null || isLong || IsPastDue) && !_writing.IsWaiting(_now));
 
         // After a stop, a node that has stopped earlier gets the snapshot, and not the commands that it has missed.
         long trailing = _isTrimWanted || _past?.StopIndex is not null ? 0 : _options.SnapshotTrailing;
         _isSnapshotWanted = _isTrimWanted = false;
-        if (!isDue || applied == 0 || _taking is not null || _state.Machine is IPreviewsLog { Objection: not null })
+        if (!isDue || AppliedSinceSnapshot == 0 || _taking is not null || _state.Machine is IPreviewsLog { Objection: not null })
         {
             return;
+        }
+
+        if (isLong && _past is not null)
+        {
+            // A busy group may compact its log faster than it compares, and a replay needs a digest after the snapshot.
+            _rounds!.ForgetKinds();
         }
 
         if (_standby is not null)
@@ -152,7 +164,7 @@ public partial class RaftNode
         {
             NoteUnwritten(error);
         }
-        else if (work.Snapshot.Last.Index > (_snapshot?.Last.Index ?? 0))
+        else if (work.Snapshot.Last.Index > SnapshotIndex)
         {
             UseSnapshot(work.Written!, work.CoveredBytes, work.Trailing);
         }

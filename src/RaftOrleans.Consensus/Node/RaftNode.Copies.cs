@@ -164,6 +164,7 @@ public partial class RaftNode
     private void Judge(CopyRound round)
     {
         _rounds!.Remove(round);
+        _past?.NoteCompared(round.Index);
         List<(NodeId Node, CopyDigest Digest)> digests = round.Of(Membership);
         int compared = digests.Count(static one => !one.Digest.Parts.IsEmpty);
         ComparedIndex = compared > 1 ? round.Index : ComparedIndex;

@@ -6,11 +6,13 @@ public partial class RaftNode
     /// <summary>Whether a developer may edit the handlers at any time and kill the process. Each digest then gets a snapshot.</summary>
     internal bool IsCodeEdited { get; init; }
 
-    private long SnapshotIndex => _snapshot?.Last.Index ?? 0;
-
     private bool CannotTakeSnapshot => _writing.Failure is not null || _state.Machine is IPreviewsLog { Objection: not null };
 
-    private bool IsPastDue => _past is { SnapshotFloor: var floor } && SnapshotIndex < floor && LastApplied >= floor;
+    private bool IsPastDue => _past?.WantsSnapshot(SnapshotIndex, LastApplied) == true;
+
+    /// <summary>Whether a leader must compare what it has replayed before it answers. The group may have stopped for that state.</summary>
+    private bool IsReplayInDoubt =>
+        _past is { IsReplayCompared: false } && Role == Role.Leader && _peers.Length > 0 && Compares && _options.StopWhenCopiesDiffer;
 
     /// <summary>A stale read gets no answer from a replay that may still be refused.</summary>
     private bool HasQueries => _queries.Count > 0 && (_past?.Awaited is null || HasCaughtUp || CommitIndex == SnapshotIndex);
@@ -32,9 +34,9 @@ public partial class RaftNode
             _isHeartbeatDue = true;
         }
 
-        long last = _past.StopIndex ??= FindLast(static entry => OwnPast.IsCommand(entry.Kind))?.Index ?? 0;
-        _past.SnapshotFloor = waitsForCommit ? last : Math.Min(last, CommitIndex);
-        if (SnapshotIndex < _past.SnapshotFloor)
+        long last = _past.StopIndex ??= FindLastCommand();
+        _past.StopFloor = waitsForCommit ? last : Math.Min(last, CommitIndex);
+        if (SnapshotIndex < _past.StopFloor)
         {
             bool isStuck = CannotTakeSnapshot || (!waitsForCommit && _past.Awaited?.Index > CommitIndex);
             return isStuck ? false : null;
@@ -46,12 +48,14 @@ public partial class RaftNode
 
     private void GuardPast()
     {
-        _past = new OwnPast(IsCodeEdited);
+        _past = new OwnPast(IsCodeEdited, lastReplayed: FindLastCommand());
         if (FindLast(RecordedDigest.IsIn) is { } entry)
         {
             _past.Note(entry, LastApplied + 1);
         }
     }
+
+    private long FindLastCommand() => FindLast(static entry => OwnPast.IsCommand(entry.Kind))?.Index ?? 0;
 
     /// <summary>Searches the entries after the snapshot.</summary>
     private LogEntry? FindLast(Func<LogEntry, bool> matches)
@@ -84,11 +88,35 @@ public partial class RaftNode
         }
     }
 
+    /// <summary>Leader: compares its replay at once, whatever that costs. Callers do not wait for silent members.</summary>
+    private void CompareReplay()
+    {
+        if (!IsReplayInDoubt || !HasCommittedInTerm)
+        {
+            return;
+        }
+
+        if (_rounds!.Open.LastOrDefault(round => round.Index >= _past!.LastReplayed) is not { } covering)
+        {
+            OpenComparison(CommitIndex);
+            _isHeartbeatDue = true;
+        }
+        else if (covering.Of(Membership) is var digests && HasOwnMajority(digests) && CopyVerdicts.Compare(Membership, digests) is null)
+        {
+            _past!.NoteCompared(covering.Index);
+        }
+    }
+
+    private bool HasOwnMajority(List<(NodeId Node, CopyDigest Digest)> digests)
+    {
+        NodeId[] compared = [.. digests.Where(static one => !one.Digest.Parts.IsEmpty).Select(static one => one.Node)];
+        return compared.Contains(Id) && CopyVerdicts.IsMajority(Membership, compared);
+    }
+
     /// <summary>Leader: appends a digest on which a majority agrees.</summary>
     private void RecordDigest(List<(NodeId Node, CopyDigest Digest)> equal)
     {
-        NodeId[] compared = [.. equal.Where(static one => !one.Digest.Parts.IsEmpty).Select(static one => one.Node)];
-        if (_past is null || _transfer is not null || !compared.Contains(Id) || !CopyVerdicts.IsMajority(Membership, compared))
+        if (_past is null || _transfer is not null || !HasOwnMajority(equal))
         {
             return;
         }
@@ -113,7 +141,7 @@ public partial class RaftNode
         long floor = peer.SnapshotFloor ??= _past.LastCommand;
         if (SnapshotIndex < floor && !CannotTakeSnapshot)
         {
-            _past.SnapshotFloor = Math.Max(_past.SnapshotFloor, floor);
+            _past.WantSnapshot(floor);
             return true;
         }
 

@@ -153,7 +153,8 @@ public partial class RaftNode
     /// <summary>Leader: answers what needs no round, and opens one round for the other new reads. A transfer delays them.</summary>
     private void OpenReadRound()
     {
-        if (_newReads.Count == 0 || _rules.HoldsReads(_transfer is not null) || !_rules.KnowsCommitIndex(_log.TermAt(CommitIndex), Term))
+        if (_newReads.Count == 0 || IsReplayInDoubt || _rules.HoldsReads(_transfer is not null)
+            || !_rules.KnowsCommitIndex(_log.TermAt(CommitIndex), Term))
         {
             return;
         }

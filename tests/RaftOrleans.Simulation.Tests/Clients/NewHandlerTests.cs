@@ -32,7 +32,7 @@ public sealed class NewHandlerTests
     [Fact]
     public void A_replay_that_takes_many_turns_records_no_digest_of_its_own()
     {
-        OwnPast past = new(savesEachDigest: false);
+        OwnPast past = new(savesEachDigest: false, lastReplayed: 100);
         CopyDigest right = new(Index: 100, Build: 1, -1, 0, [new CopyPart("Sum", 120)]);
         past.Note(new LogEntry(101, 1, default, EntryKind.NoOp, RecordedDigest.Encode(right)), applied: 0);
 
@@ -41,6 +41,52 @@ public sealed class NewHandlerTests
         Assert.False(past.Lacks(right with { Index = 5, Parts = [new CopyPart("Sum", 12)] }));
         Assert.True(past.Lacks(right with { Index = 102, Parts = [new CopyPart("Sum", 132)] }));
     }
+
+    [Fact]
+    public void A_kill_soon_after_a_snapshot_leaves_a_digest_behind_it() => Run(1, async (lab, group, till) =>
+    {
+        await GroupOptions.ChangeAsync(
+            group, [new(nameof(RaftOptions.SnapshotEntries), "30"), new(nameof(RaftOptions.CompareInterval), "1h")], CancellationToken.None);
+        for (int payment = 0; payment < 30; payment++)
+        {
+            await till.SendAsync(new Pay(10));
+        }
+
+        Assert.Equal(NodeStop.NewerVersion, Assert.Single(await DeployAsync<Dear.Till>(lab, group)).Stop);
+    });
+
+    [Fact]
+    public void A_group_that_has_stopped_for_its_copies_gives_no_answer_after_a_restart() => Run(3, async (lab, group, till) =>
+    {
+        await GroupOptions.ChangeAsync(group, [new(nameof(RaftOptions.StopWhenCopiesDiffer), "true")], CancellationToken.None);
+        await DeployAsync<Erratic.Till>(lab, group);
+        await till.SendAsync(new Pay(10));
+        await till.SendAsync(new Pay(Erratic.Cents));
+        await lab.DelayAsync(Settle);
+        Assert.All((await group.GetStatusAsync()).Nodes, static node => Assert.Equal(NodeHealth.Crashed, node.Health));
+
+        Task[] calls = [till.AskAsync(new Balance()), till.SendAsync(new Pay(10))];
+        Assert.All(await DeployAsync<Erratic.Till>(lab, group), static node => Assert.Matches("differ in '.*Sum'", node.Failure));
+
+        await Assert.ThrowsAsync<TimeoutException>(() => calls[0]);
+        await Assert.ThrowsAsync<TimeoutException>(() => calls[1]);
+    });
+
+    [Fact]
+    public void A_majority_answers_after_a_kill_without_waiting_for_the_digest_of_a_silent_member() => Run(3, async (lab, group, till) =>
+    {
+        await GroupOptions.ChangeAsync(group, [new(nameof(RaftOptions.StopWhenCopiesDiffer), "true")], CancellationToken.None);
+        await till.SendAsync(new Pay(10));
+        await till.SendAsync(new Pay(10));
+        await Task.WhenAll(Enumerable.Range(1, 3).Select(node => group.CrashAsync(NodeId.Of(node))));
+        await Task.WhenAll(Enumerable.Range(1, 2).Select(node => group.RestartAsync(NodeId.Of(node))));
+
+        Task<long> sum = till.AskAsync(new Balance());
+        await lab.DelayAsync(TimeSpan.FromSeconds(4));
+
+        Assert.True(sum.IsCompleted);
+        Assert.Equal(144, await sum);
+    });
 
     [Fact]
     public void A_handler_that_changes_no_stored_result_starts() => Run(3, async (lab, group, till) =>
@@ -120,6 +166,19 @@ public sealed class NewHandlerTests
 
         await lab.DelayAsync(Settle);
         return (await group.GetStatusAsync()).Nodes;
+    }
+
+    /// <summary>One amount gets another fee whenever it is applied.</summary>
+    private static class Erratic
+    {
+        public const int Cents = 13;
+
+        private static int _fee;
+
+        public sealed class Till : Takings, IApply<Pay, long>
+        {
+            public long Apply(Pay command, long index) => Sum += command.Cents + (command.Cents == Cents ? ++_fee : Cheap.Fee);
+        }
     }
 
     private static class Tidied
