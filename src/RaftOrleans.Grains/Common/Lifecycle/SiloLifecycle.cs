@@ -18,7 +18,7 @@ internal sealed class SiloLifecycle(IEnumerable<ISiloPart> parts) : ILifecyclePa
     private volatile SiloStep? _stop;
 
     /// <summary>Completes "This silo waits". It is null once the silo has started.</summary>
-    public string? StartWaits => _start is { } reached ? WaitsIn(reached) : "for a hosted service, or for the founding silos";
+    public string? StartWaits => _start is { } reached ? WaitsIn(reached) : "for a hosted service";
 
     /// <summary>The same for the stop; null before and after it.</summary>
     public string? StopWaits => _stop is { } reached ? WaitsIn(reached) : null;

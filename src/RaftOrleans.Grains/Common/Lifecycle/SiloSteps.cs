@@ -30,9 +30,10 @@ internal static class SiloSteps
 
     // The start, before Orleans runs. Only the founding silos can answer.
     public static readonly SiloStep Begin = Start(First, "for the first step of its start");
-    public static readonly SiloStep Founders = Start(First, "for the founding silos");
-    public static readonly SiloStep Identity = Start(First + 1, "for the check of its files and its version");
-    public static readonly SiloStep RestoreClaim = Start(First + 2, "for the claim of a restore");
+    public static readonly SiloStep Original = Start(First, "for the founding silos to say whether it is a copy");
+    public static readonly SiloStep Founders = Start(First + 1, "for the founding silos");
+    public static readonly SiloStep Identity = Start(First + 2, "for the check of its files and its version");
+    public static readonly SiloStep RestoreClaim = Start(First + 3, "for the claim of a restore");
 
     /// <summary>It fails after Orleans' <c>MaxJoinAttemptTime</c>.</summary>
     public static readonly SiloStep EndedSilos = Start(RuntimeInitialize - 2, "until each active silo accepts connections or is dead");
@@ -86,8 +87,8 @@ internal static class SiloSteps
     public static readonly SiloStep TurnToLeave = Stop(RuntimeInitialize + 2, "for its turn to leave", seconds: 2);
     public static readonly SiloStep Leave = Stop(RuntimeInitialize + 1, "until it has left the list of silos");
     public static readonly SiloStep EndRuntime = Stop(RuntimeInitialize, "for the stop of Orleans' runtime");
+    public static readonly SiloStep EndFounders = Stop(First + 1, "for the stop of its founder");
     public static readonly SiloStep Stopped = Stop(First, waits: null);
-    public static readonly SiloStep EndFounders = Stop(First, "for the stop of its founder");
 
     public static IReadOnlyList<SiloStep> OfStart => StartSteps;
 

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -34,7 +33,6 @@ internal sealed class Admission(
         services.AddSingleton<SiloGate>().AddSingleton<EarlierSilos>().AddSingleton<SiloWatch>().AddSingleton<IdentityCheck>().AddSingleton<Admission>();
         services.AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<Admission>());
         services.AddTransient<IConfigurationValidator>(static provider => provider.GetRequiredService<Admission>());
-        services.AddHostedService<BeforeFounders>();
         SiloWorker.Add<VersionWatch>(services);
     }
 
@@ -49,6 +47,7 @@ internal sealed class Admission(
 
     public void Join(SiloLifecycle lifecycle)
     {
+        lifecycle.On(SiloSteps.Original, async cancellation => Require(await identity.CheckBeforeFoundersAsync(cancellation)));
         lifecycle.On(SiloSteps.Identity, JoinEarlyAsync);
         lifecycle.On(SiloSteps.IdentityClaim, ClaimAsync);
         lifecycle.On(SiloSteps.Checks, JoinAsActiveAsync);
@@ -129,22 +128,6 @@ internal sealed class Admission(
                 await Task.Delay(RetryAfter, gate.Time, cancellation);
             }
         }
-    }
-
-    /// <summary>The founding group starts at the first stage of the silo, so only the host can run a check earlier.</summary>
-    private sealed class BeforeFounders(Admission admission, IdentityCheck identity) : IHostedLifecycleService
-    {
-        public async Task StartingAsync(CancellationToken cancellationToken) => admission.Require(await identity.CheckBeforeFoundersAsync(cancellationToken));
-
-        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 }
 
