@@ -73,7 +73,7 @@ public static class RaftProviderExtensions
         RaftProviderOptions options = new();
         configure?.Invoke(options);
         silo.AddProviderGroups("reminders", options, group);
-        silo.AddReminders();
+        silo.AddReminders().Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHeldData, ReplacedReminders>());
         AskedProvider asked = new AskedProvider(typeof(IReminderTable), null, "reminder table", "UseInMemoryReminderService").AddTo(silo.Services);
         silo.WarnOfUnused(asked, Options.DefaultName, options, nameof(UseRaftReminders));
         silo.Services.AddSingleton<IReminderTable>(services => asked.Created(new GroupReminders(

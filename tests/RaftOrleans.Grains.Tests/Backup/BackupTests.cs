@@ -10,6 +10,8 @@ namespace RaftOrleans.Grains.Tests.Backup;
 [Tier(Tier.Gate)]
 public sealed class BackupTests
 {
+    private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(100);
+
     [Fact]
     public async Task A_backup_a_restore_and_a_recovery_of_many_bytes_say_how_far_they_are()
     {
@@ -219,21 +221,26 @@ public sealed class BackupTests
     }
 
     [Fact]
-    public async Task A_restore_removes_a_reminder_that_is_newer_than_the_backup()
+    public async Task A_restore_ends_the_newer_reminders_and_starts_the_saved_ones()
     {
-        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Orleans:Reminders:ProviderType", "Raft")).StartAsync();
-        IReminderTable table = cluster.Any.Get<IReminderTable>();
-        GrainId grain = cluster.Any.Get<IGrainFactory>().GetGrain<INotebook>("reminded").GetGrainId();
-        await AddAsync("saved");
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Orleans:Reminders:ProviderType", "Raft"))
+        {
+            AddSum = static services => services.AddRaftGroup<BackedUpCluster.Sum>("sum")
+                .Configure<ReminderOptions>(static reminders => reminders.MinimumReminderPeriod = Period),
+        }.StartAsync();
+        IGrainFactory grains = cluster.Any.Get<IGrainFactory>();
+        (string saved, string later) = ($"{Guid.NewGuid()}", $"{Guid.NewGuid()}");
+        await grains.GetGrain<INotebook>(saved).RemindAsync(Period);
         await cluster.Backups.SaveAsync(cluster.PathOf("a.backup"));
-        await AddAsync("later");
+        await grains.GetGrain<INotebook>(saved).ForgetReminderAsync();
+        await grains.GetGrain<INotebook>(later).RemindAsync(Period);
 
         await cluster.Backups.RestoreAsync(cluster.PathOf("a.backup"), new RestoreOptions { Replace = true });
 
-        Assert.Equal("saved", Assert.Single((await table.ReadRows(0, 0)).Reminders).ReminderName);
-
-        Task AddAsync(string name) =>
-            table.UpsertRow(new ReminderEntry { GrainId = grain, ReminderName = name, StartAt = DateTime.UtcNow.AddDays(1), Period = TimeSpan.FromDays(1) });
+        (int ofSaved, int ofLater) = (Notebook.Reminders.GetValueOrDefault(saved), Notebook.Reminders.GetValueOrDefault(later));
+        await cluster.UntilAsync(() => Notebook.Reminders.GetValueOrDefault(saved) > ofSaved + 3, "the saved reminder fires");
+        Assert.Equal(ofLater, Notebook.Reminders.GetValueOrDefault(later));
+        Assert.Equal(saved, $"{Assert.Single((await cluster.Any.Get<IReminderTable>().ReadRows(0, 0)).Reminders).GrainId.Key}");
     }
 
     [Fact]

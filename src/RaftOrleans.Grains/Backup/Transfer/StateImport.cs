@@ -15,12 +15,15 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     /// <summary>The groups and grain types of the imported states. The type is unknown where a name is a digest.</summary>
     private readonly ConcurrentDictionary<(string Group, GrainType? Type), bool> _written = new();
 
-    /// <summary>Has the silos forget the states that they have read before.</summary>
+    private volatile bool _hasReminders;
+
+    /// <summary>Has the silos forget the states and reminders that they have read before.</summary>
     public Task ForgetAsync(JobSteps steps)
     {
         GrainType?[] types = [.. _written.Keys.Select(static one => one.Type).Distinct()];
         string[]? names = types.Contains(null) ? null : Array.ConvertAll(types, static type => $"{type}");
         string[] groups = [.. _written.Keys.Select(static one => one.Group).Distinct()];
+        groups = _hasReminders ? [.. groups, ProviderNames.RemindersGroup] : groups;
         return groups.Length == 0 ? Task.CompletedTask : steps.ForgetAsync(groups, names);
     }
 
@@ -98,9 +101,15 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     {
         GroupDocuments group = _plan.GroupOf(record);
         (TransferOutcome outcome, long version) = await StoreAsync(record, group);
-        if (outcome != TransferOutcome.Kept && !options.DryRun && !record.IsReminder)
+
+        // An unchanged record may come from an earlier attempt, which has failed before it could tell the silos.
+        bool isNew = outcome != TransferOutcome.Kept && !options.DryRun;
+        if (isNew && record.IsReminder)
         {
-            // An unchanged state may come from an earlier attempt, which has failed before it could tell the silos.
+            _hasReminders = true;
+        }
+        else if (isNew)
+        {
             _written.TryAdd((group.Client.Name, StateNames.Parse(record.Name)?.Grain.Type), true);
         }
 

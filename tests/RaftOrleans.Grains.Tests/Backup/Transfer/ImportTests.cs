@@ -106,7 +106,7 @@ public sealed class ImportTests(TransferCluster cluster)
     }
 
     [Fact]
-    public async Task A_reminder_starts_with_the_next_refresh_and_skips_the_ticks_before()
+    public async Task A_reminder_starts_at_once_and_skips_the_ticks_before()
     {
         await cluster.ImportAsync($$"""{"reminder":"r","type":"notebook","key":"overdue import","start":"{{DateTime.UtcNow.AddHours(-36):O}}","period":"24h"}""");
         await cluster.ImportAsync("""{"reminder":"r","type":"notebook","key":"frequent import","start":"2020-01-01T00:00:00Z","period":"200ms"}""");

@@ -28,7 +28,6 @@ public sealed class TransferCluster : IAsyncLifetime
         _cluster = await RaftTestCluster.DeployAsync(1, static silo =>
         {
             silo.AddMemoryGrainStorage("old").UseRaftReminders(static reminders => reminders.Nodes = 1);
-            silo.Configure<ReminderOptions>(static reminders => reminders.RefreshReminderListPeriod = TimeSpan.FromSeconds(1));
             silo.Services.AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary");
             foreach ((string name, int groups) in Storages)
             {
