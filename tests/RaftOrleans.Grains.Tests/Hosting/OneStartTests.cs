@@ -60,6 +60,7 @@ public sealed class OneStartTests : IDisposable
     [InlineData("storage data-unannounced", "Raft:Data is set, but the silo was set up without it. Set it above")]
     [InlineData($"raft-silo {RaftStorage}", "Orleans:GrainStorage:Default:ProviderType is Raft, but the silo was set up without it")]
     [InlineData("members storage", "Raft:Data is not set")]
+    [InlineData("data Raft:Member=127.0.0.1:5001 localhost storage", "did you mean Raft:Members")]
     [InlineData($"Raft:Dta=data {RaftStorage} orleans", "did you mean Raft:Data")]
     public void What_would_lose_data_is_refused_with_both_sides(string lines, string message) =>
         Assert.Matches(message, Assert.Throws<OrleansConfigurationException>(() => _application.Check(lines)).Message);

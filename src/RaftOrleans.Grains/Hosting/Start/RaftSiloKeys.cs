@@ -57,8 +57,11 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         string[] known = [.. Names, .. GroupOptions.Names];
         foreach (IConfigurationSection child in section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase)))
         {
-            string meant = Spelling.Nearest(child.Key, known) is { } nearest ? $" (did you mean {Section}:{nearest}?)" : "";
-            (unknown ?? errors).Add(
+            string? nearest = Spelling.Nearest(child.Key, known);
+            string meant = nearest is null ? "" : $" (did you mean {Section}:{nearest}?)";
+
+            // Without its members, the silo could run alone.
+            (nearest == nameof(RaftSiloOptions.Members) ? errors : unknown ?? errors).Add(
                 $"{child.Path} is not a setting; the settings are {string.Join(", ", Names)} and the options of groups, "
                 + $"such as {GroupOptions.Names[0]}{meant}");
         }
