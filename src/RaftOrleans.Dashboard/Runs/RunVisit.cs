@@ -11,7 +11,8 @@ namespace RaftOrleans.Web.Dashboard;
 /// moment returns to it after a reload. The browser remembers this, and not the address, because others may open that too.
 /// </remarks>
 public sealed class RunVisit(
-    DashboardState state, RunOpener opener, SavedRuns runs, ILab host, GroupWatches watches, GroupActivities activities, TimeProvider time, IJSRuntime script)
+    DashboardState state, RunOpener opener, SavedRuns runs, ILab host, GroupWatches watches, GroupActivities activities,
+    TimeProvider time, IJSRuntime script)
     : IAsyncDisposable
 {
     /// <summary>Key in the browser's storage for one tab: the run in its address, if that is the host's world.</summary>

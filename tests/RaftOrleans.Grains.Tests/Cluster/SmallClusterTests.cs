@@ -86,15 +86,15 @@ public sealed class SmallClusterTests
         await cluster.UntilAsync(() => cluster.Running.All(silo => cluster[silo].Get<SiloNodes>().ActiveSilos.Count == 2), "both are dead");
 
         await Assert.ThrowsAsync<TimeoutException>(() => WriteAsync(cluster, holdsNodes ? 0 : 3));
-        int before = CountPlacements();
+        int before = Placements().Count();
         await Assert.ThrowsAsync<TimeoutException>(() => WriteAsync(cluster, holdsNodes ? 0 : 3));
 
-        Assert.Equal(before, CountPlacements());
+        Assert.True(Placements().Count() == before, $"after {before} of these:\n{string.Join('\n', Placements())}");
         await cluster.StartAsync(1);
         await cluster.UntilAsync(static report => report.GroupsWithoutLeader == 0, "the group has a leader");
         await WriteAsync(cluster, holdsNodes ? 0 : 3);
 
-        int CountPlacements() => cluster.Logged.Count(static line => line.Contains("the home of node", StringComparison.Ordinal));
+        IEnumerable<string> Placements() => cluster.Logged.Where(static line => line.Contains("the home of node", StringComparison.Ordinal));
     }
 
     /// <summary>The silos are in the order of their names. The founding seat counts as a node.</summary>
