@@ -65,7 +65,7 @@ public static class RaftGrainsExtensions
         client.Services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         QuietCalls.AddTo(client.Services);
         PortProtection.AddTo(client);
-        ConfigurationOrder.Arrange(client.Services);
+        FirstServices.Arrange(client.Services);
         return client;
     }
 }

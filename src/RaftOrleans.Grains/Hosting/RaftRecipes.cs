@@ -72,8 +72,9 @@ public static class RaftRecipes
     /// before all sources that were added earlier, and options that are watched (<see cref="IOptionsMonitor{TOptions}"/>) change with them.
     /// </summary>
     /// <remarks>
-    /// Orleans starts first, and all other hosted services wait for the values. Options keep their last good values if a shared
-    /// value does not bind or validate; the health check <c>raft configuration values</c> reports that.
+    /// Orleans starts first, and the host creates its other services when the values have arrived.
+    /// Options keep their last good values if a shared value does not bind or validate; the health check
+    /// <c>raft configuration values</c> reports that.
     /// </remarks>
     /// <param name="nodes">How many nodes the group has; 1 to 99.</param>
     public static IHostApplicationBuilder AddRaftConfiguration(this IHostApplicationBuilder builder, int nodes = 3)
@@ -93,7 +94,7 @@ public static class RaftRecipes
             stop => provider.GetService<StartRestore>()?.IsPendingAsync(stop) ?? Task.FromResult(false),
             provider.GetClock(),
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
-        ConfigurationOrder.AddWatcherTo(builder.Services);
+        FirstServices.AddTo(builder.Services);
         builder.Services.AddSingleton<IHeldData>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
         builder.Services.AddOptions<HostOptions>().Validate(
             static host => !host.ServicesStartConcurrently,

@@ -7,9 +7,6 @@ namespace RaftOrleans.Grains;
 internal sealed partial class OpenClusterCheck(
     PortSecret secret, ISiloStatusOracle silos, DirectDialer dialer, ILogger<OpenClusterCheck> logger) : ISiloPart
 {
-    /// <summary>After a crash, all listed silos may be silent.</summary>
-    private const int MaxAsked = 3;
-
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
 
     private readonly ILogger _logger = new GuardedLogger(logger);
@@ -25,9 +22,10 @@ internal sealed partial class OpenClusterCheck(
     /// <summary>Active silos reach each other, so the first answer stands for all.</summary>
     private async Task CheckAsync(CancellationToken cancellation)
     {
-        foreach (SiloAddress silo in silos.GetActiveSilos().Where(silo => !silo.Endpoint.Equals(silos.SiloAddress.Endpoint)).Take(MaxAsked))
+        IEnumerable<SiloAddress> others = silos.GetActiveSilos().Where(silo => !silo.Endpoint.Equals(silos.SiloAddress.Endpoint));
+        await foreach (Task<bool> answer in Task.WhenEach(others.Select(silo => IsProtectedAsync(silo, cancellation))))
         {
-            if (await IsProtectedAsync(silo, cancellation))
+            if (await answer)
             {
                 return;
             }

@@ -55,7 +55,7 @@ internal sealed class SiloProcess : IFatalErrorHandler
     /// <summary>Keeps the stop of a silo that was declared dead, and replaces each exit of the process by a kill.</summary>
     public void AddTo(IServiceCollection services)
     {
-        services.AddSingleton<IHostLifetime, TestLifetime>();
+        FirstServices.Arrange(services.AddSingleton<IHostLifetime, TestLifetime>());
         services.AddSingleton<IFatalErrorHandler>(provider => new DeadSiloStop(this, provider, TimeProvider.System)
         {
             SetExitCode = _ => Stop(DeclaredDead),

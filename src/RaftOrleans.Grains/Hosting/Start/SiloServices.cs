@@ -31,7 +31,7 @@ internal sealed class SiloServices(ISiloBuilder silo, SiloStart start)
             silo.UseQuickRetransmission();
         });
         Keep("options", plan, () => PlannedOptions.AddTo(silo, plan));
-        ConfigurationOrder.Arrange(silo.Services);
+        FirstServices.Arrange(silo.Services);
     }
 
     private void AddClustering(SiloPlan plan)

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Holds the application's startup tasks until its groups exist. A task that times out would fail the start.</summary>
+/// <summary>Holds the application's startup tasks until its groups exist and its shared configuration has arrived.</summary>
 /// <remarks>
 /// Groups need an active silo, and Orleans runs startup tasks in the very next stage. So this shares the stage that makes the silo active,
 /// and begins the library's part of the next one early.
@@ -16,7 +16,8 @@ internal sealed class StartOrder(
     IOptions<RaftClusteringOptions> clustering,
     IOptions<RaftGrainsOptions> options,
     ILogger<StartOrder> logger,
-    bool hasStartupTasks)
+    bool hasStartupTasks,
+    ConfigurationWatcher? configuration = null)
     : ISiloPart
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
@@ -65,9 +66,11 @@ internal sealed class StartOrder(
         // A check that refuses the silo throws in its own stage.
         Task checks = lifecycle.BeginEarlyAsync(SiloSteps.Checks, cancellation);
         lifecycle.BeginEarlyAsync(SiloSteps.Work, cancellation).Ignore();
-        Task created = Task.WhenAll(machines.Select(required => stages.WhenCreated(required.Group)));
+        Task configured = configuration?.Begin() ?? Task.CompletedTask;
+        Task created = Task.WhenAll([configured, .. machines.Select(required => stages.WhenCreated(required.Group))]);
         StartProgress progress = new(new GuardedLogger(logger), HostClock.Time);
-        while (machines.Any(IsAwaited) && checks.Exception is null && ExpectsEnoughSilos && !limit.IsCancellationRequested)
+        while ((!configured.IsCompleted || (machines.Any(IsAwaited) && ExpectsEnoughSilos))
+            && checks.Exception is null && !limit.IsCancellationRequested)
         {
             progress.Waits(SiloSteps.StartupTasks.Waits!);
             await created.WaitAsync(Period, HostClock.Time, limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Options;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Recipes;
 
@@ -16,6 +17,7 @@ public sealed class RaftConfigurationTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
     private readonly WatchedLog _log = new();
+    private Action<HostApplicationBuilder>? _more;
 
     public void Dispose()
     {
@@ -57,18 +59,55 @@ public sealed class RaftConfigurationTests : IDisposable
     [Theory]
     [InlineData("10", 10, HealthStatus.Healthy)]
     [InlineData("1O", 5, HealthStatus.Degraded)]
-    public async Task A_hosted_service_finds_the_values_when_it_starts(string stored, int seats, HealthStatus health)
+    [InlineData("-1", 5, HealthStatus.Degraded)]
+    public async Task A_hosted_service_finds_the_valid_values_in_its_constructor(string stored, int seats, HealthStatus health)
     {
         using (IHost first = await StartAsync())
         {
-            await first.Get<IRaftConfiguration>().SetAsync("Limits:Seats", stored);
+            await first.Get<IRaftConfiguration>().SetAsync("Limits", new { Seats = stored, Names = new[] { "bob" } });
             await first.StopAsync();
         }
 
         using IHost host = await StartAsync();
 
         Assert.Equal(seats, host.Get<Reader>().Seats);
+        Assert.Equal(["bob"], host.Get<IOptions<Limits>>().Value.Names);
         Assert.Equal(health, (await HealthAsync(host)).Status);
+        await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_startup_task_finds_the_values()
+    {
+        List<string?> seen = [];
+        _more = builder => builder.UseOrleans(silo => silo.AddStartupTask((services, _) =>
+        {
+            seen.Add(services.GetRequiredService<IConfiguration>()["Limits:Seats"]);
+            return services.GetRequiredService<IRaftConfiguration>().SetAsync("Limits:Seats", 10, CancellationToken.None);
+        }));
+
+        for (int start = 0; start < 2; start++)
+        {
+            using IHost host = await StartAsync();
+            await host.StopAsync();
+        }
+
+        Assert.Equal(["5", "10"], seen);
+    }
+
+    [Fact]
+    public async Task With_a_later_lifetime_the_values_arrive_before_the_start_of_a_service()
+    {
+        using (IHost first = await StartAsync())
+        {
+            await first.Get<IRaftConfiguration>().SetAsync("Limits:Seats", 10);
+            await first.StopAsync();
+        }
+
+        _more = static builder => builder.Services.AddSingleton<IHostLifetime, TestLifetime>();
+        using IHost host = await StartAsync();
+
+        Assert.Equal("10", host.Get<Reader>().SeatsAtStart);
         await host.StopAsync();
     }
 
@@ -86,7 +125,7 @@ public sealed class RaftConfigurationTests : IDisposable
         Task start = host.StartAsync();
 
         await _log.UntilAsync("waits for the shared configuration");
-        Assert.Equal((false, 0), (start.IsCompleted, host.Get<Reader>().Seats));
+        Assert.False(start.IsCompleted);
         await GroupOf(host).RestartAsync(NodeId.Of(1));
         await start.WaitAsync(TestGroup.Patience);
         Assert.Equal(10, host.Get<Reader>().Seats);
@@ -143,9 +182,9 @@ public sealed class RaftConfigurationTests : IDisposable
         using IHost host = builder.Build();
         Type[] started = [.. host.Get<IEnumerable<IHostedService>>().Select(static service => service.GetType())];
 
-        Type[] before = started[..Array.IndexOf(started, typeof(ConfigurationWatcher))];
-        Assert.NotEmpty(before);
-        Assert.Equal(started.Where(OrleansCode.Declares), before);
+        Assert.Equal((typeof(FirstServices), typeof(FirstServices)), (host.Get<IHostLifetime>().GetType(), started[0]));
+        Assert.DoesNotContain(started, OrleansCode.Declares);
+        Assert.NotEmpty(host.Services.GetKeyedServices<IHostedService>(nameof(FirstServices)));
     }
 
     [Fact]
@@ -182,6 +221,7 @@ public sealed class RaftConfigurationTests : IDisposable
         builder.AddRaftSilo();
         builder.AddRaftConfiguration(nodes: 1);
         builder.Services.AddOptions<Limits>().BindConfiguration("Limits").Validate(static limits => limits.Seats > 0, "too few").ValidateOnStart();
+        _more?.Invoke(builder);
         return builder.Build();
     }
 
@@ -192,11 +232,13 @@ public sealed class RaftConfigurationTests : IDisposable
         public IList<string> Names { get; set; } = [];
     }
 
-    private sealed class Reader(IOptions<Limits> limits) : IHostedService
+    private sealed class Reader(IOptions<Limits> limits, IConfiguration settings) : IHostedService
     {
-        public int Seats { get; private set; }
+        public int Seats { get; } = limits.Value.Seats;
 
-        public Task StartAsync(CancellationToken cancellationToken) => Task.FromResult(Seats = limits.Value.Seats);
+        public string? SeatsAtStart { get; private set; }
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.FromResult(SeatsAtStart = settings["Limits:Seats"]);
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }

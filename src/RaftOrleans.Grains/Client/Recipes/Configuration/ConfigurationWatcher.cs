@@ -26,15 +26,22 @@ internal sealed partial class ConfigurationWatcher(
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly AsyncGate _reading = new();
-    private Task _watching = Task.CompletedTask;
+    private Task? _watching;
     private volatile string? _problem = "the shared values have not arrived yet";
+
+    /// <summary>Begins to watch, unless an earlier step of the start has.</summary>
+    /// <returns>Completes when the first values are in use.</returns>
+    public Task Begin()
+    {
+        options.Rejected = LogRejected;
+        _watching ??= Task.Run(() => WatchAsync(_stop.Token), CancellationToken.None);
+        return _ready.Task;
+    }
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        options.Rejected = LogRejected;
-        _watching = Task.Run(() => WatchAsync(_stop.Token), CancellationToken.None);
         StartProgress progress = new(_logger, time);
-        while (!await _ready.Task.EndsWithinAsync(RetryAfter, time, CancellationToken.None).WaitAsync(cancellationToken))
+        while (!await Begin().EndsWithinAsync(RetryAfter, time, CancellationToken.None).WaitAsync(cancellationToken))
         {
             progress.Waits("for the shared configuration; its group needs a majority of its nodes, and a restore must end first");
         }
@@ -45,7 +52,7 @@ internal sealed partial class ConfigurationWatcher(
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _stop.CancelAsync();
-        await _watching.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (_watching ?? Task.CompletedTask).WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <remarks>The container calls this once for each registration, and also if the host was not stopped.</remarks>
@@ -129,6 +136,11 @@ internal sealed partial class ConfigurationWatcher(
                 return false;
             }
 
+            if (!_ready.Task.IsCompleted)
+            {
+                options.ForgetEarlierValues();
+            }
+
             Announce();
             return true;
         }
@@ -153,7 +165,7 @@ internal sealed partial class ConfigurationWatcher(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A value of the shared configuration is invalid, so {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The shared configuration is not in use as a whole, because {Reason}")]
     private partial void LogRejected(string reason, Exception failure);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A callback has failed at a change of the shared configuration; the new values are in use")]

@@ -29,7 +29,10 @@ internal sealed class GuardedOptions(GroupConfigurationProvider provider)
         }
     }
 
-    /// <summary>Creates options from the current values, else from the last good ones, else without shared values.</summary>
+    /// <summary>Options that were created before the first shared values must not fall back to having none.</summary>
+    public void ForgetEarlierValues() => _lastGood.Clear();
+
+    /// <summary>Creates options from the current values, else from the last good ones, else from those that they accept.</summary>
     public T Create<T>(string name, Func<T> create)
     {
         (Type, string) key = (typeof(T), name);
@@ -43,14 +46,14 @@ internal sealed class GuardedOptions(GroupConfigurationProvider provider)
         }
         catch (Exception failure)
         {
-            ConfigurationValues good = _lastGood.GetValueOrDefault(key, None);
+            ConfigurationValues good = _lastGood.GetOrAdd(key, _ => FindAccepted(values, create));
             if (good == values || !TryCreate(good, create, out T options))
             {
                 // Other shared values do not help, so the application gets the error as it would without them.
                 throw;
             }
 
-            string reason = $"the options {typeof(T).Name}{(name.Length == 0 ? "" : $" '{name}'")} keep their earlier values: {failure.Message}";
+            string reason = $"the options {typeof(T).Name}{(name.Length == 0 ? "" : $" '{name}'")} reject a value: {failure.Message}";
             bool isNew = _rejected.GetValueOrDefault(key).Reason != reason;
             _rejected[key] = (reason, () => Create(name, create));
             if (isNew)
@@ -77,6 +80,35 @@ internal sealed class GuardedOptions(GroupConfigurationProvider provider)
                 _rejected.TryRemove(key, out _);
             }
         }
+    }
+
+    /// <summary>One mistyped value must not turn on a switch that another has turned off.</summary>
+    private ConfigurationValues FindAccepted<T>(ConfigurationValues values, Func<T> create)
+    {
+        KeyValuePair<string, string?>[] accepted = [];
+        if (TryCreate(None, create, out _))
+        {
+            // A value may be valid only together with a later one.
+            Admit([.. values.All]);
+            Admit([.. values.All.Except(accepted)]);
+        }
+
+        return Of(accepted);
+
+        void Admit(KeyValuePair<string, string?>[] more)
+        {
+            if (TryCreate(Of([.. accepted, .. more]), create, out _))
+            {
+                accepted = [.. accepted, .. more];
+            }
+            else if (more.Length > 1)
+            {
+                Admit(more[..(more.Length / 2)]);
+                Admit(more[(more.Length / 2)..]);
+            }
+        }
+
+        static ConfigurationValues Of(KeyValuePair<string, string?>[] some) => new(new(some, StringComparer.OrdinalIgnoreCase));
     }
 
     private bool TryCreate<T>(ConfigurationValues values, Func<T> create, out T options)
