@@ -12,7 +12,7 @@ internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
     private long _checkedIndex = -1;
     private long _snapshotFloor;
 
-    public long LastReplayed => lastReplayed;
+    public long LastReplayed { get; private set; } = lastReplayed;
 
     /// <summary>Whether the group has compared its copies after <see cref="LastReplayed"/>.</summary>
     public bool IsReplayCompared { get; private set; } = lastReplayed == 0;
@@ -40,7 +40,10 @@ internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
     public bool WantsSnapshot(long snapshot, long applied) =>
         Math.Max(_snapshotFloor, StopFloor) is var floor && snapshot < floor && applied >= floor;
 
-    public void NoteCompared(long index) => IsReplayCompared |= index >= lastReplayed;
+    /// <summary>Another leader may have replaced uncommitted commands by fewer entries.</summary>
+    public void NoteLeading(long lastIndex) => LastReplayed = Math.Min(LastReplayed, lastIndex);
+
+    public void NoteCompared(long index) => IsReplayCompared |= index >= LastReplayed;
 
     /// <summary>A stopping node helps to commit no command that its last snapshot will lack.</summary>
     public bool Declines(ReadOnlySpan<LogEntry> entries)

@@ -26,7 +26,8 @@ internal static class RecordedDigest
                 throw new NewerVersionException(string.Create(
                     CultureInfo.InvariantCulture,
                     $"this build would change the past, because its handlers give another {what} after entry {recorded.Index} than the log"
-                    + $" records; run the earlier build with this data, stop it in order, and then start this one"));
+                    + $" records; run the earlier build with this data, stop it in order or save a new backup, and then start this one."
+                    + $" If that build fails too, a handler uses the clock or random numbers; CompareInterval=0s accepts new results"));
             }
         }
     }

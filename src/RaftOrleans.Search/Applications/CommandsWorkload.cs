@@ -17,13 +17,13 @@ internal sealed class CommandsWorkload : ApplicationWorkload
         .. HandlerRun.Bugs,
     ];
 
-    /// <summary>In every fourth seed, the ledger counts as a large state.</summary>
+    /// <summary>In every fourth seed, the ledger counts as a large state. Others compare a replay first, as in an application.</summary>
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) => (plan.Seed % 8) switch
     {
         RefactoringSeed => RefactoringRun.Adapt(plan, random),
         HandlerSeed => HandlerRun.Adapt(plan, random),
         2 or 6 => plan with { Nodes = plan.Nodes.WithStandby() },
-        _ => plan,
+        _ => plan with { Nodes = plan.Nodes with { Options = plan.Nodes.Options with { StopWhenCopiesDiffer = true } } },
     };
 
     public override Task RunAsync(ApplicationWorld world) => (world.Plan.Seed % 8) switch

@@ -34,6 +34,7 @@ internal sealed class HandlerRun(ApplicationWorld run)
             SnapshotEntries = random.Chance(0.5) ? 10_000 : 5 + random.NextInt32(40),
             SnapshotTrailing = random.Chance(0.5) ? 1_000 : 3,
             StandbyBytes = random.Chance(0.3) ? 1 : 0,
+            StopWhenCopiesDiffer = true,
         };
         return plan with { Nodes = plan.Nodes with { Options = options } };
     }

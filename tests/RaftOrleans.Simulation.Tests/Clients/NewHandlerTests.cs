@@ -89,6 +89,27 @@ public sealed class NewHandlerTests
     });
 
     [Fact]
+    public void A_node_that_has_lost_the_commands_of_its_replay_leads_again() => Run(3, async (lab, group, till) =>
+    {
+        await GroupOptions.ChangeAsync(group, [new(nameof(RaftOptions.StopWhenCopiesDiffer), "true")], CancellationToken.None);
+        NodeId first = (await group.GetStatusAsync()).Leader;
+        await group.PartitionAsync([[first]]);
+        ReadOnlyMemory<byte> payment = TypedModel<Cheap.Till>.Instance.Encode(new Pay(10));
+        Task[] lost = [.. Enumerable.Range(0, 30).Select(_ => group.ProposeAsync(payment, first))];
+        await lab.DelayAsync(Settle);
+        await group.CrashAsync(first);
+        await group.HealAsync();
+        await group.RestartAsync(first);
+        await lab.DelayAsync(Settle);
+
+        await group.RequestAsync(new TransferRequest(first));
+
+        Assert.Equal(first, (await group.GetStatusAsync()).Leader);
+        Assert.Equal(132, await till.SendAsync(new Pay(10)));
+        Assert.All(lost, static call => Assert.True(call.IsCompleted));
+    });
+
+    [Fact]
     public void A_handler_that_changes_no_stored_result_starts() => Run(3, async (lab, group, till) =>
     {
         Assert.All(await DeployAsync<Tidied.Till>(lab, group), static node => Assert.Equal(NodeHealth.Running, node.Health));
