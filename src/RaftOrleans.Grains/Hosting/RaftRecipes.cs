@@ -96,9 +96,6 @@ public static class RaftRecipes
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
         FirstServices.AddTo(builder.Services);
         builder.Services.AddSingleton<IHeldData>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
-        builder.Services.AddOptions<HostOptions>().Validate(
-            static host => !host.ServicesStartConcurrently,
-            $"{nameof(HostOptions.ServicesStartConcurrently)} would start hosted services without the shared configuration; turn it off");
         builder.Services.AddHealthChecks().AddCheck<ConfigurationWatcher>("raft configuration values");
         return builder;
     }

@@ -65,7 +65,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
     }
 
     /// <summary>Whether Orleans' TestingHost or the test server of ASP.NET Core has registered a service.</summary>
-    private static bool IsOfTestHost(ServiceDescriptor service) =>
+    public static bool IsOfTestHost(ServiceDescriptor service) =>
         service.ServiceType.Namespace == "Orleans.Runtime.TestHooks"
         || (!service.IsKeyedService && (service.ImplementationType ?? service.ImplementationFactory?.Method.DeclaringType)?.Namespace
             is "Microsoft.AspNetCore.TestHost" or "Microsoft.AspNetCore.Mvc.Testing");

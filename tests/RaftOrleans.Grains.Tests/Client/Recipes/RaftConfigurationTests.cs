@@ -96,7 +96,18 @@ public sealed class RaftConfigurationTests : IDisposable
     }
 
     [Fact]
-    public async Task With_a_later_lifetime_the_values_arrive_before_the_start_of_a_service()
+    public async Task A_later_lifetime_is_refused()
+    {
+        _more = static builder => builder.Services.AddSingleton<IHostLifetime, TestLifetime>();
+        using IHost host = Build();
+
+        Exception refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync());
+
+        Assert.Matches("AddRaftConfiguration after that line", refusal.Message);
+    }
+
+    [Fact]
+    public async Task Neither_an_early_reader_nor_a_concurrent_start_leaves_a_service_with_local_values()
     {
         using (IHost first = await StartAsync())
         {
@@ -104,11 +115,23 @@ public sealed class RaftConfigurationTests : IDisposable
             await first.StopAsync();
         }
 
-        _more = static builder => builder.Services.AddSingleton<IHostLifetime, TestLifetime>();
-        using IHost host = await StartAsync();
+        _more = static builder => builder.Services.Configure<HostOptions>(static host => host.ServicesStartConcurrently = true);
+        using IHost host = Build();
+        Assert.Equal(5, host.Get<IOptions<Limits>>().Value.Seats);
+        await host.StartAsync();
 
-        Assert.Equal("10", host.Get<Reader>().SeatsAtStart);
+        Assert.Equal(10, host.Get<Reader>().Seats);
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task Options_that_fail_their_validation_stop_the_silo_in_order()
+    {
+        using IHost host = Build(("Limits:Seats", "0"));
+
+        await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync());
+
+        Assert.Equal(SiloStatus.Dead, host.Get<ISiloStatusOracle>().CurrentStatus);
     }
 
     [Fact]
@@ -187,15 +210,6 @@ public sealed class RaftConfigurationTests : IDisposable
         Assert.NotEmpty(host.Services.GetKeyedServices<IHostedService>(nameof(FirstServices)));
     }
 
-    [Fact]
-    public void Services_that_would_start_concurrently_are_refused()
-    {
-        HostApplicationBuilder builder = TestApplication.Lone();
-        builder.AddRaftSilo().AddRaftConfiguration().Services.Configure<HostOptions>(static host => host.ServicesStartConcurrently = true);
-
-        Assert.Matches("ServicesStartConcurrently", Assert.Throws<OptionsValidationException>(builder.Build).Message);
-    }
-
     private static async Task<HealthReportEntry> HealthAsync(IHost host) =>
         (await host.Get<HealthCheckService>().CheckHealthAsync(static check => check.Name == "raft configuration values")).Entries.Single().Value;
 
@@ -232,13 +246,11 @@ public sealed class RaftConfigurationTests : IDisposable
         public IList<string> Names { get; set; } = [];
     }
 
-    private sealed class Reader(IOptions<Limits> limits, IConfiguration settings) : IHostedService
+    private sealed class Reader(IOptions<Limits> limits) : IHostedService
     {
         public int Seats { get; } = limits.Value.Seats;
 
-        public string? SeatsAtStart { get; private set; }
-
-        public Task StartAsync(CancellationToken cancellationToken) => Task.FromResult(SeatsAtStart = settings["Limits:Seats"]);
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -15,7 +14,7 @@ internal sealed partial class ConfigurationWatcher(
     Func<CancellationToken, Task<bool>> isRestoring,
     TimeProvider time,
     ILogger logger)
-    : IHostedService, IHealthCheck, IHeldData, IDisposable
+    : IHealthCheck, IHeldData, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -107,7 +106,7 @@ internal sealed partial class ConfigurationWatcher(
         {
             // A new cluster has no values, and creates the group only when enough silos have started.
             _problem = null;
-            _ready.TrySetResult();
+            NoteReady();
         }
 
         ReadAnswer change = await client.AskWithoutLimitAsync(AnyQuery, stop);
@@ -118,9 +117,15 @@ internal sealed partial class ConfigurationWatcher(
                 _problem = null;
             }
 
-            _ready.TrySetResult();
+            NoteReady();
             change = await client.AskAfterChangeAsync(AnyQuery, change, stop);
         }
+    }
+
+    private void NoteReady()
+    {
+        options.HasValues = true;
+        _ready.TrySetResult();
     }
 
     /// <summary>One at a time, so that earlier values never replace later ones.</summary>

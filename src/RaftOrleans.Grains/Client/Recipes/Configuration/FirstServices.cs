@@ -1,14 +1,15 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Starts Orleans and then the <see cref="ConfigurationWatcher"/>, before the host creates the application's services.</summary>
 /// <remarks>
 /// A host calls only its lifetime that early, so this wraps the lifetime. It is also the first hosted service, which stops last.
-/// If a later line replaces the lifetime, that service starts them instead.
+/// A test host replaces the lifetime, and that service then starts them.
 /// </remarks>
-internal sealed class FirstServices(IServiceProvider provider) : IHostedService, IHostLifetime
+internal sealed class FirstServices(IServiceProvider provider, IServiceCollection registered) : IHostedService, IHostLifetime
 {
     private const string Key = nameof(FirstServices);
 
@@ -16,17 +17,15 @@ internal sealed class FirstServices(IServiceProvider provider) : IHostedService,
     private static readonly ServiceDescriptor AsLifetime = ServiceDescriptor.Singleton<IHostLifetime>(Find);
 
     private Task? _start;
+    private Task? _stop;
 
     private IHostLifetime Lifetime => provider.GetRequiredKeyedService<IHostLifetime>(Key);
-
-    private IEnumerable<IHostedService> Services =>
-        provider.GetKeyedServices<IHostedService>(Key).Append(provider.GetRequiredService<ConfigurationWatcher>());
 
     public static void AddTo(IServiceCollection services)
     {
         if (!services.Contains(AsService))
         {
-            services.AddSingleton<FirstServices>().Insert(0, AsService);
+            services.AddSingleton(provider => new FirstServices(provider, services)).Insert(0, AsService);
         }
 
         Arrange(services);
@@ -57,20 +56,24 @@ internal sealed class FirstServices(IServiceProvider provider) : IHostedService,
     public async Task WaitForStartAsync(CancellationToken cancellationToken)
     {
         await Lifetime.WaitForStartAsync(cancellationToken);
-        await StartAsync(cancellationToken);
+        await (_start ??= StartAllAsync(cancellationToken));
     }
 
-    public Task StartAsync(CancellationToken cancellationToken) => _start ??= StartAllAsync(cancellationToken);
+    /// <exception cref="InvalidOperationException">The host has created its services already.</exception>
+    public Task StartAsync(CancellationToken cancellationToken) => _start ??= registered.Any(StartCheck.IsOfTestHost)
+        ? StartAllAsync(cancellationToken)
+        : throw new InvalidOperationException(
+            "The hosted services were created without the shared configuration, because a later line has replaced the host's lifetime."
+            + $" Call {nameof(RaftRecipes.AddRaftConfiguration)} after that line, such as AddSystemd or UseWindowsService.");
 
-    async Task IHostedService.StopAsync(CancellationToken cancellationToken)
+    Task IHostedService.StopAsync(CancellationToken cancellationToken) => StopOnceAsync(cancellationToken);
+
+    /// <summary>A host whose start has failed early stops nothing but its lifetime.</summary>
+    async Task IHostLifetime.StopAsync(CancellationToken cancellationToken)
     {
-        foreach (IHostedService service in Services.Reverse())
-        {
-            await service.StopAsync(cancellationToken);
-        }
+        await (_stop is null ? StopOnceAsync(cancellationToken) : Task.CompletedTask);
+        await Lifetime.StopAsync(cancellationToken);
     }
-
-    Task IHostLifetime.StopAsync(CancellationToken cancellationToken) => Lifetime.StopAsync(cancellationToken);
 
     private static FirstServices Find(IServiceProvider provider) => provider.GetRequiredService<FirstServices>();
 
@@ -87,9 +90,37 @@ internal sealed class FirstServices(IServiceProvider provider) : IHostedService,
 
     private async Task StartAllAsync(CancellationToken cancellation)
     {
-        foreach (IHostedService service in Services)
+        foreach (IHostedService service in provider.GetKeyedServices<IHostedService>(Key))
         {
             await service.StartAsync(cancellation);
+        }
+
+        try
+        {
+            await provider.GetRequiredService<ConfigurationWatcher>().StartAsync(cancellation);
+            foreach (IAsyncStartupValidator validator in provider.GetServices<IAsyncStartupValidator>())
+            {
+                await validator.ValidateAsync(cancellation);
+            }
+        }
+        catch (Exception)
+        {
+            // The silo has joined its cluster by now, and a host that fails to start is only disposed.
+            TimeSpan timeout = provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout;
+            using TimeLimit late = new(timeout, HostClock.Time, CancellationToken.None);
+            await StopOnceAsync(late.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
+        }
+    }
+
+    private Task StopOnceAsync(CancellationToken cancellation) => _stop ??= StopAllAsync(cancellation);
+
+    private async Task StopAllAsync(CancellationToken cancellation)
+    {
+        await provider.GetRequiredService<ConfigurationWatcher>().StopAsync(cancellation);
+        foreach (IHostedService service in provider.GetKeyedServices<IHostedService>(Key).Reverse())
+        {
+            await service.StopAsync(cancellation);
         }
     }
 }

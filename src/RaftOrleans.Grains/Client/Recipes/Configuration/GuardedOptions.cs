@@ -16,6 +16,9 @@ internal sealed class GuardedOptions(GroupConfigurationProvider provider)
     /// <summary>Reports options that reject the current values for a new reason. The logger depends on options, so this class cannot have one.</summary>
     public Action<string, Exception>? Rejected { get; set; }
 
+    /// <summary>Whether the first shared values have arrived, or the cluster is known to have none.</summary>
+    public bool HasValues { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>One line for each kind of options that rejects the current values.</summary>
     public IEnumerable<string> Problems => _rejected.Values.Select(static rejected => rejected.Reason).Order(StringComparer.Ordinal);
 
@@ -26,6 +29,7 @@ internal sealed class GuardedOptions(GroupConfigurationProvider provider)
         if (services.Last(static service => service.ServiceType == typeof(IOptionsFactory<>) && !service.IsKeyedService).ImplementationType == typeof(OptionsFactory<>))
         {
             services.AddTransient(typeof(IOptionsFactory<>), typeof(GuardedOptionsFactory<>));
+            services.AddSingleton(typeof(IOptions<>), typeof(SharedOptions<>));
         }
     }
 
