@@ -89,16 +89,19 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
 
     /// <summary>Has all active silos drop what they hold of replaced data. One that joins later has read the new data.</summary>
     /// <inheritdoc cref="IBackupSilo.ForgetAsync" path="/param"/>
-    public Task ForgetAsync(string[] groups, string[]? grainTypes) => RetryAsync(async () =>
+    /// <returns>False if one has failed that may be too old for it.</returns>
+    public Task<bool> ForgetAsync(string[] groups, string[]? grainTypes) => RetryAsync(async () =>
     {
         Site = await DescribeAsync();
-        if (Site.Version < ClusterVersions.WholeStates)
+        Task all = Task.WhenAll(Site.Silos.Keys.Select(name => Silo(name).ForgetAsync(groups, grainTypes)));
+        await Task.WhenAny(all);
+        if (all.Exception is not null && Site.Version < ClusterVersions.WholeStates)
         {
-            Progress.Advise($"below version {ClusterVersions.WholeStates}, active grains keep their earlier states; restart the silos");
+            Progress.Advise("active grains may keep their earlier states, because a silo runs an earlier release; restart the silos");
             return false;
         }
 
-        await Task.WhenAll(Site.Silos.Keys.Select(name => Silo(name).ForgetAsync(groups, grainTypes)));
+        await all;
         return true;
     });
 

@@ -82,7 +82,10 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         JobSteps steps = new(cluster, time, cancellationToken);
         try
         {
-            await import.ForgetAsync(steps);
+            if (!await import.ForgetAsync(steps))
+            {
+                throw new LabException(LabFailure.Conflict, "a silo runs an earlier release");
+            }
         }
         catch (LabException failure)
         {

@@ -18,13 +18,13 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     private volatile bool _hasReminders;
 
     /// <summary>Has the silos forget the states and reminders that they have read before.</summary>
-    public Task ForgetAsync(JobSteps steps)
+    public Task<bool> ForgetAsync(JobSteps steps)
     {
         GrainType?[] types = [.. _written.Keys.Select(static one => one.Type).Distinct()];
         string[]? names = types.Contains(null) ? null : Array.ConvertAll(types, static type => $"{type}");
         string[] groups = [.. _written.Keys.Select(static one => one.Group).Distinct()];
         groups = _hasReminders ? [.. groups, ProviderNames.RemindersGroup] : groups;
-        return groups.Length == 0 ? Task.CompletedTask : steps.ForgetAsync(groups, names);
+        return groups.Length == 0 ? Task.FromResult(true) : steps.ForgetAsync(groups, names);
     }
 
     public async Task<RaftTransferSummary> RunAsync()

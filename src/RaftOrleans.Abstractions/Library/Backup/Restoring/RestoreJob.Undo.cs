@@ -45,6 +45,11 @@ internal sealed partial class RestoreJob
     private async Task<bool> EndFinishedAsync(Work[] open)
     {
         bool isFinished = Array.TrueForAll(open, static group => group.Standing!.Mark!.IsDone);
+        if (isFinished && open.Length > 0)
+        {
+            await _steps.ForgetAsync(Array.ConvertAll(open, static group => group.Target.Name), grainTypes: null);
+        }
+
         await ReleaseAsync(isFinished ? open.Select(static group => (group, group.Standing!.Mark!)) : []);
         return isFinished;
     }
