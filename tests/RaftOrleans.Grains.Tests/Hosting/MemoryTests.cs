@@ -86,7 +86,7 @@ public sealed class MemoryTests : IDisposable
         {
             string program = Directory.CreateDirectory(projects.At($"{project}/{build}")).FullName;
             File.WriteAllText(projects.At($"{project}/{project}.csproj"), "");
-            return DevelopmentData.NameOf(application, DevelopmentData.FindProject(program));
+            return DevelopmentData.NameOf(application, DevelopmentData.FindProject(program)!);
         }
     }
 }

@@ -29,13 +29,13 @@ internal static class DevelopmentData
 
         string user = Environment.GetFolderPath(
             Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
-        string name = NameOf(environment.ApplicationName, FindProject(AppContext.BaseDirectory));
+        string name = NameOf(environment.ApplicationName, FindProject(AppContext.BaseDirectory) ?? AppContext.BaseDirectory);
         return Path.IsPathRooted(user) ? Path.Combine(user, nameof(RaftOrleans), name) : null;
     }
 
-    /// <summary>Two projects may have one name. The working directory and the folder of a build vary, so neither counts.</summary>
-    public static string NameOf(string application, string? project) =>
-        Uri.EscapeDataString(application) + (project is null ? "" : $"-{NameHash.Of(project):x16}");
+    /// <summary>Two projects may have one name. The working directory and a project's folder of builds vary, so neither counts.</summary>
+    /// <param name="home">The folder of its project, or else of its program.</param>
+    public static string NameOf(string application, string home) => $"{Uri.EscapeDataString(application)}-{NameHash.Of(home):x16}";
 
     /// <returns>The nearest folder above a program that has a project file; null if there is none.</returns>
     public static string? FindProject(string program)
