@@ -114,6 +114,7 @@ internal static class CommandGroups
         new SearchCommands(),
         new LibrarySearchCommand(),
         new ExploreCommands(),
+        new JudgeCommand(),
         new FigureCommands(),
         new KillCommands(),
         new CourseCommands(),

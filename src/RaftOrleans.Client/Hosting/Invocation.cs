@@ -56,6 +56,12 @@ internal sealed class Invocation : IAsyncDisposable
     /// <summary>What a command that this one suggests needs to load the same variants; empty, or with a space in front.</summary>
     public string VariantsWords { get; set; } = "";
 
+    /// <summary>The variants of the file that the command line names.</summary>
+    public IReadOnlyList<string> NamedVariants { get; set; } = [];
+
+    /// <summary>The one of them that a scenario runs although nothing names it, or null.</summary>
+    public string? ImpliedVariant { get; set; }
+
     public TimeProvider Time => Host.Time;
 
     public T Get<T>(Argument<T> argument) => Parsed.GetValue(argument)!;

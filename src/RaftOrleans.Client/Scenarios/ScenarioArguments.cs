@@ -60,6 +60,20 @@ internal sealed class ScenarioArguments
 
     public Option<string?> NodeLag { get; } = NodeProgramOption.CreateLag();
 
+    /// <summary>Takes the only variant of <c>--variants</c> if nothing else chooses one. It is called before all other members.</summary>
+    /// <param name="varied">The texts of <c>--vary</c>.</param>
+    public void ChooseVariant(Invocation run, Scenario file, IEnumerable<string> varied)
+    {
+        IEnumerable<ScenarioSetting> changed = varied
+            .Select(text => CommandException.AsUsage(() => Variation.Parse(text, file.Parameters), "--vary")).OfType<Variation>()
+            .Concat(file.Study?.Variations ?? []).SelectMany(static one => one.Settings)
+            .Concat(Settings(run, file).Select(static value => value.Setting));
+        if (run.NamedVariants is not [] && !file.NamesVariant && !changed.Any(static setting => setting.Path == "group.variant"))
+        {
+            run.ImpliedVariant = VariantOptions.Only(run);
+        }
+    }
+
     public IReadOnlyList<SettingValue> Settings(Invocation run, Scenario file) =>
         CommandException.AsUsage(() => ScenarioChanges.Read(file, AllSettings(run, [])), Set.Name);
 
@@ -127,7 +141,7 @@ internal sealed class ScenarioArguments
     private IEnumerable<string> AllSettings(Invocation run, IReadOnlyList<SettingValue> varied) =>
     [
         .. run.Get(Set) ?? [],
-        .. run.Get(Variant) is { } variant ? [$"group.variant={variant}"] : (string[])[],
+        .. (run.Get(Variant) ?? run.ImpliedVariant) is { } variant ? [$"group.variant={variant}"] : (string[])[],
         .. varied.Select(static value => value.ToString()),
     ];
 }

@@ -120,6 +120,7 @@ internal sealed class ScenarioCommands : ICommandGroup
     private async Task<int> RunAsync(Invocation run, CancellationToken cancellation)
     {
         Scenario file = Load(run);
+        _arguments.ChooseVariant(run, file, run.Get(_study.Vary) ?? []);
         if (_study.Plan(run, _arguments, file) is { } plan)
         {
             return await new StudyCommand(run, _arguments, _study, file, plan).RunAsync(cancellation);

@@ -68,18 +68,15 @@ internal sealed class ExploreCommands : ICommandGroup
         HelpName = "n",
     };
 
-    private static ExplorationReport Explore(ExplorationBounds bounds, Action<ExplorationProgress>? progress, CancellationToken end)
+    /// <summary>Why a search that has found nothing says nothing about its variant; null if it does.</summary>
+    private static string? WhyNoVerdict(CheckedVariant? variant, int nodes) => variant switch
     {
-        try
-        {
-            return ExhaustiveSearch.Run(bounds, progress, end);
-        }
-        catch (InvalidOperationException failure) when (bounds.Variant is not null)
-        {
-            // A variant that fails in the start of a node leaves no way to show.
-            throw CommandException.Failed(failure.Message);
-        }
-    }
+        null => null,
+        { HasChosenByHistory: true } => "the variant decides by earlier events and times, which this search does not tell apart",
+        { ChoosesLeaders: false } when QuorumProof.Of(variant, [nodes]).OwnSizes is [] =>
+            $"the variant does not differ from standard Raft in the orders of events of {Words.Count(nodes, "node")}",
+        _ => null,
+    };
 
     private Task<int> ExploreAsync(Invocation run, CancellationToken cancellation)
     {
@@ -87,11 +84,24 @@ internal sealed class ExploreCommands : ICommandGroup
         var files = new RunFiles(null, run.Get(_trace));
         files.Prepare();
         bool wantsScenario = _scenario.Prepare(run);
+        CheckedVariant? variant = KnownVariants.Find(bounds.Variant);
+        if (QuorumCheck.Decide(run, bounds.Variant, run.IsGiven(_nodes) ? [bounds.Nodes] : null) is { Gap: not null } proof)
+        {
+            return Task.FromResult(QuorumCheck.Fail(run, _scenario, bounds.Variant!, proof, directory: null));
+        }
+
+        if (variant is { HandsOver: true })
+        {
+            throw new CommandException(ExitCode.Unknown, "there is no verdict, because this search has no hand-overs", "use `raft judge`");
+        }
+
         using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
-        ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => Explore(bounds, progress, end.Token));
-        Action tell = () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested);
-        _scenario.Show(run, ExploreTeller.Document(report), tell, conclude: () =>
+        ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress =>
+            VariantOptions.Asking(bounds.Variant, () => ExhaustiveSearch.Run(bounds, progress, end.Token)));
+        string? noVerdict = report.Ending == ExplorationEnding.Violation ? null : WhyNoVerdict(variant, bounds.Nodes);
+        Action tell = () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested, noVerdict);
+        _scenario.Show(run, ExploreTeller.Document(report, noVerdict), tell, conclude: () =>
         {
             if (report.Way is not { } way)
             {
@@ -114,7 +124,7 @@ internal sealed class ExploreCommands : ICommandGroup
         cancellation.ThrowIfCancellationRequested();
         return Task.FromResult(report.Ending switch
         {
-            ExplorationEnding.Exhausted => ExitCode.Done,
+            ExplorationEnding.Exhausted when noVerdict is null => ExitCode.Done,
             ExplorationEnding.Violation => ExitCode.Failed,
             _ => ExitCode.Unknown,
         });

@@ -13,7 +13,7 @@ internal static class ExploreTeller
                 $"{Words.Count(progress.Steps, "step")}, {Plural.Grouped(progress.States, "state")}, {progress.Waiting:N0} to continue";
         }));
 
-    public static void Tell(Terminal terminal, ExplorationReport report, bool isInterrupted)
+    public static void Tell(Terminal terminal, ExplorationReport report, bool isInterrupted, string? noVerdict = null)
     {
         ExplorationProgress progress = report.Progress;
         string states = progress.States == 1 ? "1 state" : $"{progress.States:N0} states";
@@ -34,6 +34,7 @@ internal static class ExploreTeller
         ReachedBounds reached = report.Reached;
         terminal.Line(report.Ending switch
         {
+            _ when noVerdict is not null => $"{what}, but that is no verdict, because {noVerdict}",
             ExplorationEnding.Exhausted => $"{what} in any order of events within these bounds; "
                 + $"the longest takes {Words.Count(progress.Steps - 1, "step")}, "
                 + $"with up to {Words.Count(reached.Committed, "entry")} committed",
@@ -42,11 +43,11 @@ internal static class ExploreTeller
             _ => $"{what} within {Words.Count(progress.Steps, "step")}, where the search ended because of "
                 + (report.Ending == ExplorationEnding.TooManyStates ? "--states" : isInterrupted ? "Ctrl+C" : "--time")
                 + $"; it reached term {reached.Terms}, {Words.Count(reached.Writes, "write")} and {Crashes(reached.Crashes)}, "
-                + $"with {Plural.Grouped(progress.Waiting, "state")} left",
+                + (progress.Waiting == 0 ? "in the middle of a step" : $"with {Plural.Grouped(progress.Waiting, "state")} left"),
         });
     }
 
-    public static object Document(ExplorationReport report) => new
+    public static object Document(ExplorationReport report, string? noVerdict = null) => new
     {
         report.Bounds.Nodes,
         report.Bounds.Terms,
@@ -56,6 +57,8 @@ internal static class ExploreTeller
         Thorough = !report.Bounds.SkipsDetours,
         Broken = report.Bounds.Broken?.Name,
         report.Bounds.Variant,
+        KnownVariants.Find(report.Bounds.Variant)?.Build,
+        NoVerdict = noVerdict,
         report.Progress.States,
         report.Progress.Steps,
         report.Progress.Waiting,

@@ -78,12 +78,15 @@ internal sealed class LibrarySearchCommand : ICommandGroup
 
             if (failures.Length == 0)
             {
-                run.Terminal.Line($"{(bug is null ? "no guarantee was broken" : $"'{bug.Name}' was not found")}; continue with: {command} --seed {report.NextSeed}");
+                string what = report.Totals.Runs == 0 ? "there is no verdict, because no run was made"
+                    : bug is null ? "no guarantee was broken"
+                    : $"'{bug.Name}' was not found";
+                run.Terminal.Line($"{what}; continue with: {command} --seed {report.NextSeed}");
             }
         }
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
-        return failures.Length == 0 ? ExitCode.Done : ExitCode.Failed;
+        return failures.Length > 0 ? ExitCode.Failed : report.Totals.Runs == 0 ? ExitCode.Unknown : ExitCode.Done;
     }
 }

@@ -70,6 +70,7 @@ internal sealed class ScenarioOption
 
     /// <param name="program">The user's program, or null.</param>
     /// <param name="find">Hands the failure to the finder.</param>
+    /// <param name="path">The file, unless it is that of the option.</param>
     /// <exception cref="CommandException">No file shows the failure, or it cannot be written.</exception>
     public void Write(
         Invocation run,
@@ -78,7 +79,8 @@ internal sealed class ScenarioOption
         string? variant,
         NodePool? program,
         Func<ScenarioFinder, FoundScenario?> find,
-        CancellationToken cancellation)
+        CancellationToken cancellation,
+        string? path = null)
     {
         SketchTarget target = program is null
             ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections with { Variant = variant } }
@@ -91,17 +93,27 @@ internal sealed class ScenarioOption
                 cancellation);
             return (find(finder), finder);
         });
-        string path = run.Get(Option)!;
+        path ??= run.Get(Option)!;
         if (found is null)
         {
             throw CommandException.Failed($"{path} was not written, because "
                 + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : WhyNot(tried, target)));
         }
 
-        bool isComplete = !cancellation.IsCancellationRequested;
+        Save(run, path, found, program, isComplete: !cancellation.IsCancellationRequested);
+    }
+
+    /// <summary>The file of the option, or else one in a directory; null without both.</summary>
+    public string? PathOf(Invocation run, string? directory, string variant) =>
+        run.Get(Option) ?? (directory is null ? null : Path.Combine(directory, $"{KnownVariants.BareName(variant)}-found.yaml"));
+
+    /// <summary>Writes the file, and says how to run it. Only a file that the command has named itself replaces an earlier one.</summary>
+    /// <exception cref="CommandException">It cannot be written.</exception>
+    public void Save(Invocation run, string path, FoundScenario found, NodePool? program = null, bool isComplete = true)
+    {
         FileOutput.Write(path, () =>
         {
-            using StreamWriter file = new(new FileStream(path, FileMode.CreateNew));
+            using StreamWriter file = new(new FileStream(path, run.IsGiven(Option) ? FileMode.CreateNew : FileMode.Create));
             file.Write(found.File.Write(found.Result, Remarks(found, program, isComplete)));
         });
         _written = path;
@@ -123,7 +135,9 @@ internal sealed class ScenarioOption
     {
         FoundFile file = found.File;
         string source = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
-        yield return $"{source}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
+        yield return file.Gap is { } gap
+            ? Prose.Sentences($"{gap}")
+            : $"{source}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
         yield return (file.Target.Bug, program) switch
         {
             ({ } bug, _) => $"It holds as it is. It fails if {bug.Broken}:",

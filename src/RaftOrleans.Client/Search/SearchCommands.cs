@@ -63,6 +63,7 @@ internal sealed class SearchCommands : ICommandGroup
 
     private readonly ScenarioOption _scenario = new();
 
+    private readonly Option<string?> _nodes = SizesOption.Create();
     private readonly Option<string?> _variant = VariantOptions.CreateName();
     private readonly Option<string?> _node = NodeProgramOption.Create();
 
@@ -76,7 +77,7 @@ internal sealed class SearchCommands : ICommandGroup
             new Command("fuzz", "Search seeds for a run that violates a property; exit code 1 if one is found. No server is needed")
             {
                 _seeds.Runs, _seeds.Seed, _seeds.Time, _break, _faults, _listFaults, _seeds.Cores, _seeds.KeepGoing, _out, _shrinkRuns, _report, _node,
-                NodeProgramOption.CreateLag(), _scenario.Option, VariantOptions.CreateFile(), _variant,
+                NodeProgramOption.CreateLag(), _scenario.Option, VariantOptions.CreateFile(), _variant, _nodes,
             },
             FuzzAsync);
         yield return scope.Handle(
@@ -106,23 +107,32 @@ internal sealed class SearchCommands : ICommandGroup
         }
 
         SwarmSearchOptions options = Options(run);
-        int shrinkRuns = ShrinkRuns(run);
+        ShrinkRuns(run);
 
         // A search may take hours, so what cannot be written is found out before it.
         string directory = run.Get(_out)!;
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
-        var files = new RunFiles(run.Get(_report), null);
-        files.Prepare();
-        bool wantsScenario = _scenario.Prepare(run);
+        new RunFiles(run.Get(_report), null).Prepare();
+        _scenario.Prepare(run);
         using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         if (nodes is not null && options.Broken is not null)
         {
             throw CommandException.Usage("--break applies only to the built-in node, so it cannot be combined with --node");
         }
 
+        // Named faults may change the members of any size.
+        QuorumProof? proof = QuorumCheck.Decide(run, options.Variant, options.Faults is null ? options.Sizes : null);
+        return Task.FromResult(proof?.Gap is not null && !options.KeepsGoing
+            ? QuorumCheck.Fail(run, _scenario, options.Variant!, proof, directory)
+            : Search(run, options, proof, nodes, cancellation));
+    }
+
+    private int Search(Invocation run, SwarmSearchOptions options, QuorumProof? proof, NodePool? nodes, CancellationToken cancellation)
+    {
+        (int shrinkRuns, RunFiles files) = (ShrinkRuns(run), new RunFiles(run.Get(_report), null));
         GuestSearch? guests = nodes is null ? null : new GuestSearch(nodes);
         SwarmReport report = SearchTeller.Searching(run.Terminal, options, progress => guests is null
-            ? SwarmSearch.Run(options, progress, cancellation)
+            ? VariantOptions.Asking(options.Variant, () => SwarmSearch.Run(options, progress, cancellation))
             : guests.Run(options, progress, cancellation));
         GuestTeller.Announce(run.Narration, guests is null ? [] : report.Failures);
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
@@ -131,7 +141,7 @@ internal sealed class SearchCommands : ICommandGroup
         {
             GuestExplanation? guest = guests is null ? null : Explained(run, guests, failure.Plan, shrinkRuns);
             FailingRun small = guest?.Run ?? Shrunk(run, FailingRun.Of(failure, options.Broken), shrinkRuns);
-            string file = Save(run, small, small.FileName);
+            string file = Save(run.Get(_out)!, small, small.FileName);
             saved.Add((failure, small, file));
             explained.Add((guest, file));
             WriteFiles(run, files, small, file);
@@ -139,20 +149,22 @@ internal sealed class SearchCommands : ICommandGroup
 
         _scenario.Show(
             run,
-            SearchTeller.Document(report, options, saved),
-            () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node), run.VariantsWords),
+            SearchTeller.Document(report, options, saved, proof),
+            () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node), run.VariantsWords, proof?.Gap is not null),
             () =>
             {
                 explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
                 if (saved is [var (whole, smallest, runFile), ..])
                 {
-                    Conclude(run, wantsScenario, smallest, whole.Plan, runFile, nodes, cancellation);
+                    Conclude(run, run.IsGiven(_scenario.Option), smallest, whole.Plan, runFile, nodes, cancellation);
                 }
             });
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
-        return Task.FromResult(report.Failures.Count == 0 ? ExitCode.Done : ExitCode.Failed);
+        return report.Failures.Count > 0 || proof?.Gap is not null ? ExitCode.Failed
+            : report.Coverage.WhyNoVerdict(options.Variant is not null) is null ? ExitCode.Done
+            : ExitCode.Unknown;
     }
 
     private Task<int> ReplayAsync(Invocation run, CancellationToken cancellation)
@@ -199,7 +211,7 @@ internal sealed class SearchCommands : ICommandGroup
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
         FailingRun small = guest?.Run ?? Shrunk(run, recorded, runs);
         string name = $"{Path.GetFileNameWithoutExtension(run.Get(_file))}.small.json";
-        string file = Save(run, small, name);
+        string file = Save(run.Get(_out)!, small, name);
         GuestTeller.ShowStandardError(run, guest, file);
         _scenario.Show(
             run,
@@ -246,12 +258,13 @@ internal sealed class SearchCommands : ICommandGroup
         BrokenRule? broken = run.Get(_break) is { } bug ? BugOf(bug) : null;
         (FaultKinds? faults, bool isDrawnToo) = run.Get(_faults) is { } words ? FaultWords.Parse(words) : (null, false);
         string? variant = VariantOptions.Read(run, _variant, _break, _node);
-        return seeds with { Broken = broken, Variant = variant, Faults = faults, DrawsFaultsToo = isDrawnToo };
+        int[]? sizes = SizesOption.Read(run, _nodes);
+        return seeds with { Broken = broken, Variant = variant, Sizes = sizes, Faults = faults, DrawsFaultsToo = isDrawnToo };
     }
 
     private int ShrinkRuns(Invocation run) => run.InRange(_shrinkRuns, 0, MaxShrinkRuns);
 
-    private static FailingRun Shrunk(Invocation run, FailingRun failing, int runs)
+    public static FailingRun Shrunk(Invocation run, FailingRun failing, int runs)
     {
         try
         {
@@ -291,18 +304,18 @@ internal sealed class SearchCommands : ICommandGroup
         }
     }
 
-    private string Save(Invocation run, FailingRun failing, string name)
+    public static string Save(string directory, FailingRun failing, string name)
     {
-        string path = Path.Combine(run.Get(_out)!, name);
+        string path = Path.Combine(directory, name);
         FileOutput.Write(path, () =>
         {
-            Directory.CreateDirectory(run.Get(_out)!);
+            Directory.CreateDirectory(directory);
             File.WriteAllText(path, failing.ToJson());
         });
         return path;
     }
 
-    private static void WriteFiles(Invocation run, RunFiles files, FailingRun failing, string file)
+    public static void WriteFiles(Invocation run, RunFiles files, FailingRun failing, string file)
     {
         if (files.AreWanted)
         {

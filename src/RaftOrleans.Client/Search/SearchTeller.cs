@@ -33,8 +33,9 @@ internal static class SearchTeller
             + $"{PerSecond(totals.Runs, totals.Elapsed):N0} runs/s, "
             + $"{totals.Simulated.TotalSeconds:N0} s simulated, {totals.Simulated / totals.Elapsed:N0} times real time, "
             + $"{PerSecond(totals.Deliveries, totals.Elapsed):N0} messages/s, {Plural.Grouped(report.Committed, "entry")} committed");
-        PrintSums(terminal, variant is null ? "the nodes" : variant, report.Costs);
-        PrintSums(terminal, "standard Raft", report.StandardCosts);
+        SearchCoverage sums = report.Coverage;
+        PrintSums(terminal, variant is null ? "the nodes" : variant, sums.Costs, variant is null ? null : sums.Service);
+        PrintSums(terminal, "standard Raft", sums.StandardCosts, sums.StandardService);
         terminal.Line($"event log hash {FailingRun.HashText(report.EventHash)}");
     }
 
@@ -44,7 +45,8 @@ internal static class SearchTeller
         SwarmSearchOptions options,
         IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
         string? node = null,
-        string variants = "")
+        string variants = "",
+        bool hasUnsafeQuorums = false)
     {
         PrintTotals(terminal, report, options.Variant);
         if (report.Unjudged > 0)
@@ -63,14 +65,21 @@ internal static class SearchTeller
 
         if (saved.Count == 0)
         {
-            string what = options.Broken is { } broken ? $"'{broken.Name}' was not found" : "no property was violated";
+            TellCoverage(terminal, report, options.Variant, node ?? (options.Broken is null ? "standard Raft" : "the broken node"));
+            string what = (options.Broken is { } broken ? $"'{broken.Name}' was not found" : "no property was violated")
+                + (hasUnsafeQuorums ? " in these runs, but the quorums are unsafe"
+                    : report.Coverage.WhyNoVerdict(options.Variant is not null) is { } why ? $", but that is no verdict, because {why}"
+                    : "");
             terminal.Line($"{what}; continue with: {(options with { FirstSeed = report.NextSeed, Runs = null, Time = null }).ToCommand()}"
                 + variants + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
         }
     }
 
     public static object Document(
-        SwarmReport report, SwarmSearchOptions options, IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved) => new
+        SwarmReport report,
+        SwarmSearchOptions options,
+        IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
+        QuorumProof? proof = null) => new
         {
             report.FirstSeed,
             report.NextSeed,
@@ -82,9 +91,16 @@ internal static class SearchTeller
             report.Totals.Deliveries,
             report.Committed,
             report.Unjudged,
-            Sums = report.Costs,
+            report.Coverage.Sizes,
+            report.Coverage.Service.Answered,
+            NoVerdict = saved.Count == 0 ? report.Coverage.WhyNoVerdict(options.Variant is not null) : null,
+            Sums = report.Coverage.Costs,
             options.Variant,
-            StandardSums = options.Variant is null ? (GroupCosts?)null : report.StandardCosts,
+            KnownVariants.Find(options.Variant)?.Build,
+            Quorums = proof is null ? null : VerdictReport.Document(proof),
+            StandardSums = options.Variant is null ? (GroupCosts?)null : report.Coverage.StandardCosts,
+            Service = options.Variant is null ? null : Document(report.Coverage.Service),
+            StandardService = options.Variant is null ? null : Document(report.Coverage.StandardService),
             EventHash = FailingRun.HashText(report.EventHash),
             Failures = saved.Select(one => new
             {
@@ -151,7 +167,21 @@ internal static class SearchTeller
             : $"the event log hash is {hash}, but {recorded.EventHash} was recorded; the file or the program has changed since");
     }
 
-    private static void PrintSums(Terminal terminal, string nodes, GroupCosts costs)
+    /// <param name="otherwise">What has run if no variant has.</param>
+    private static void TellCoverage(Terminal terminal, SwarmReport report, string? variant, string otherwise)
+    {
+        string subject = KnownVariants.Find(variant) is { } known ? VerdictWords.Subject(known) : otherwise;
+        terminal.Line(Terminal.Clean($"searched {subject} in {VerdictWords.Of(report.Coverage, report.Totals.Runs)}"));
+        foreach (string remark in VerdictWords.Remarks(report.Coverage))
+        {
+            terminal.Wrapped(remark, "  ");
+        }
+    }
+
+    private static object Document(GroupService service) =>
+        new { service.Committed, service.Answered, LeaderlessSeconds = service.Leaderless.TotalSeconds };
+
+    private static void PrintSums(Terminal terminal, string nodes, GroupCosts costs, GroupService? service)
     {
         // The messages of a user's node are opaque.
         string details = $" with {Plural.Grouped(costs.Bytes, "byte")} of data, refused {Plural.Grouped(costs.Refusals, "append")}"
@@ -160,6 +190,10 @@ internal static class SearchTeller
         {
             terminal.Line($"{nodes} used {Plural.Grouped(costs.Terms, "term")} and {Plural.Grouped(costs.Messages, "message")}"
                 + (costs.Bytes == 0 ? "" : details));
+            if (service is { } served)
+            {
+                terminal.Line($"  for that, it {VerdictWords.Of(served)}");
+            }
         }
     }
 
@@ -171,7 +205,7 @@ internal static class SearchTeller
         violation.Conflict,
     };
 
-    private static void Tell(Terminal terminal, long seed, Violation violation, bool isOfTest = false)
+    public static void Tell(Terminal terminal, long seed, Violation violation, bool isOfTest = false)
     {
         terminal.Line($"seed {seed} violates {violation.Property} at {violation.Time.TotalSeconds:F6} s:");
         ViolationPrinter.Print(terminal, violation, isOfTest);

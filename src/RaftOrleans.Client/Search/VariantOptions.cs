@@ -11,13 +11,13 @@ internal static class VariantOptions
 
     public static Option<string?> CreateFile() => new(FileOption)
     {
-        Description = $"Load the variants of Raft in this assembly; also {Variable}",
-        HelpName = "file.dll",
+        Description = $"Load the variants of Raft in this .cs file, project or assembly; also {Variable}",
+        HelpName = "file",
     };
 
     public static Option<string?> CreateName() => new("--variant")
     {
-        Description = $"Run this variant of Raft, which {FileOption} has loaded",
+        Description = "Run this variant of Raft, or standard; parameters follow as name:key=value [default: the only one of its file]",
         HelpName = "name",
     };
 
@@ -26,28 +26,73 @@ internal static class VariantOptions
     public static void Load(Invocation run, ParseResult parsed, Func<string, string?> variable)
     {
         Option? file = parsed.CommandResult.Command.Options.FirstOrDefault(static one => one.Name == FileOption);
-        if (file is Option<string?> option && (run.Get(option) ?? variable(Variable)) is { Length: > 0 } path)
+        if (file is not Option<string?> option)
         {
-            CommandException.AsUsage(() =>
-            {
-                VariantFiles.Load(path);
-                return path;
-            });
-            run.VariantsWords = run.Get(option) is null ? "" : $" {FileOption} {FileOutput.Quoted(path)}";
+            return;
         }
+
+        if (run.Get(option) is { Length: > 0 } path)
+        {
+            Load(run, path);
+        }
+        else if (variable(Variable) is { Length: > 0 } ambient)
+        {
+            // The variable holds for all commands, so it chooses no variant.
+            CommandException.AsUsage(() => VariantFiles.Load(ambient, run.Host.Error));
+        }
+    }
+
+    /// <inheritdoc cref="Load(Invocation, ParseResult, Func{string, string})" path="/exception"/>
+    public static void Load(Invocation run, string path)
+    {
+        run.NamedVariants = [.. CommandException.AsUsage(() => VariantFiles.Load(path, run.Host.Error)).Select(static one => one.Name)];
+        run.VariantsWords = $" {FileOption} {FileOutput.Quoted(path)}";
     }
 
     /// <returns>The variant that the user has chosen; null for standard Raft.</returns>
     /// <param name="others">Options that change the nodes in another way.</param>
-    /// <exception cref="CommandException">It is not loaded, or another option excludes it.</exception>
+    /// <exception cref="CommandException">It is not loaded, the choice is open, or another option excludes it.</exception>
     public static string? Read(Invocation run, Option<string?> option, params Option<string?>[] others)
     {
-        string? variant = KnownVariants.Read(run.Get(option));
+        string? variant = KnownVariants.Read(run.Get(option) ?? Only(run));
         if (variant is not null && Array.Find(others, other => run.Get(other) is not null) is { } other)
         {
             throw CommandException.Usage($"{option.Name} cannot be combined with {other.Name}");
         }
 
         return KnownVariants.WhyNot(variant) is { } absent ? throw CommandException.Usage(absent) : variant;
+    }
+
+    /// <summary>The only variant of the file on the command line; null without such a file.</summary>
+    /// <exception cref="CommandException">It has several.</exception>
+    public static string? Only(Invocation run) => run.NamedVariants switch
+    {
+        [] => null,
+        [var only] => only,
+        var all => throw CommandException.Usage(
+            $"the file has {all.Count} variants: {string.Join(", ", all.Order(StringComparer.Ordinal))}",
+            $"choose one with --variant, or {KnownVariants.Standard}"),
+    };
+
+    /// <summary>Runs work that asks a variant, and tells code that is missing from a violation.</summary>
+    /// <exception cref="CommandException">The variant has failed outside a run, or a part of it cannot be loaded.</exception>
+    public static T Asking<T>(string? name, Func<T> work)
+    {
+        if (KnownVariants.Find(name) is not { } variant)
+        {
+            return work();
+        }
+
+        try
+        {
+            T result = work();
+            return variant.LoadFailure is null ? result : throw Unloadable();
+        }
+        catch (InvalidOperationException failure)
+        {
+            throw variant.LoadFailure is null ? CommandException.Failed(failure.Message) : Unloadable();
+        }
+
+        CommandException Unloadable() => CommandException.Usage(VariantFiles.Failure(variant.File ?? variant.Class, variant.LoadFailure!).Message);
     }
 }

@@ -54,7 +54,28 @@ internal static class CopyNoteCodec
             writer.Counted(Encoding.UTF8.GetBytes(finding.Text));
             writer.Flag(finding.IsOfAnswers);
         }
+
+        if (note.OfVariant is { } variant)
+        {
+            WriteOptional(ref writer, variant.Told);
+            writer.Signed(variant.SentAt.Ticks);
+            WriteOptional(ref writer, variant.Echo?.Ticks);
+        }
     }
+
+    private static void WriteOptional(ref CodecWriter writer, long? number)
+    {
+        writer.Flag(number is not null);
+        writer.Signed(number ?? 0);
+    }
+
+    private static long? ReadOptional(ref CodecReader reader, string what) =>
+        (reader.Flag(what), reader.Signed(what)) is (true, var number) ? number : null;
+
+    private static VariantNote ReadOfVariant(ref CodecReader reader) => new(
+        ReadOptional(ref reader, "the number of a variant"),
+        new TimeSpan(reader.Signed("the time of a message")),
+        ReadOptional(ref reader, "the echo of a time") is { } echo ? new TimeSpan(echo) : null);
 
     /// <summary>A <see cref="RecordedDigest"/> stores these bytes.</summary>
     public static void WriteDigest(ref CodecWriter writer, CopyDigest digest)
@@ -77,6 +98,7 @@ internal static class CopyNoteCodec
         Digests = reader.Items("the number of digests", CopyDigest.MaxInFlight, ReadDigest),
         Order = (CopyOrder)reader.Unsigned("what the node must do", 0, (long)CopyOrder.Stop),
         Finding = reader.Flag("whether copies differ") ? ReadFinding(ref reader) : null,
+        OfVariant = reader.Remaining > 0 ? ReadOfVariant(ref reader) : null,
     };
 
     public static CopyDigest ReadDigest(ref CodecReader reader) => new(

@@ -19,6 +19,9 @@ internal sealed record CopyNote
 
     /// <summary>From the leader: what the receiver must do because of <see cref="Finding"/>.</summary>
     public CopyOrder Order { get; init; }
+
+    /// <summary>What a variant sends on the same way. Only groups of the laboratory have it.</summary>
+    public VariantNote? OfVariant { get; init; }
 }
 
 /// <summary>What a node must do because copies differ.</summary>

@@ -166,7 +166,7 @@ internal sealed record PendingRead(long Number, NodeId Follower, ReadOnlyMemory<
 }
 
 /// <summary>A leadership transfer (dissertation, section 3.10). The proposal is the host's number for it.</summary>
-internal sealed record PendingTransfer(long Proposal, NodeId Target, TimeSpan Deadline)
+internal sealed record PendingTransfer(long? Proposal, NodeId Target, TimeSpan Deadline)
 {
     public bool IsTold { get; set; }
 }

@@ -36,9 +36,15 @@ public partial class RaftNode
         }
         else
         {
-            _transfer = new PendingTransfer(proposal, target, _now + _options.ElectionTimeoutMax);
-            Trace(TraceKind.TransferStarted, target);
+            BeginTransfer(proposal, target);
         }
+    }
+
+    /// <param name="proposal">Null if no caller waits for it.</param>
+    private void BeginTransfer(long? proposal, NodeId target)
+    {
+        _transfer = new PendingTransfer(proposal, target, _now + _options.ElectionTimeoutMax);
+        Trace(TraceKind.TransferStarted, target);
     }
 
     /// <summary>Leader: tells the target to stand for election as soon as its disk holds the whole log.</summary>
@@ -88,7 +94,11 @@ public partial class RaftNode
     {
         PendingTransfer transfer = _transfer!;
         _transfer = null;
-        _proposalAnswers.Add((transfer.Proposal, answer));
+        if (transfer.Proposal is { } proposal)
+        {
+            _proposalAnswers.Add((proposal, answer));
+        }
+
         Trace(TraceKind.TransferEnded, transfer.Target, reason: answer.Reason ?? "");
     }
 

@@ -104,6 +104,7 @@ public partial class RaftNode
     private Progress[] _peers = []; // the other members, and what a leader knows of each
     private Quorums _quorums = null!; // the sets of voters that decide
     private readonly CheckedVariant? _variant; // changes some decisions, for an experiment
+    private readonly VariantMemory? _variantMemory; // null unless that variant looks at the node
 
     // ---- Snapshots --------------------------------------------------------------------------------------------------
     private long _bytesSinceSnapshot; // of commands that were applied
@@ -215,6 +216,7 @@ public partial class RaftNode
         _options = options;
         _rules = rules ?? SafetyRules.Standard;
         _variant = KnownVariants.Find(options.Variant);
+        _variantMemory = _variant is { SeesNodes: true } ? new VariantMemory(now) : null;
         LaterRules = _rules;
         _random = new DeterministicRandom(seed);
         _state = new ReplicatedState(machine, _rules);

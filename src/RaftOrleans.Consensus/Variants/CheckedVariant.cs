@@ -10,7 +10,13 @@ internal sealed class CheckedVariant
     /// <summary>A long search meets ever new sets of voters.</summary>
     private const int MaxKeptQuorums = 4_096;
 
+    /// <summary>Texts from requests must not fill the memory.</summary>
+    private const int MaxKeptCopies = 1_024;
+
+    private const int MarkedSizes = 10;
+
     private readonly RaftVariant _variant;
+    private readonly ConcurrentDictionary<string, CheckedVariant> _copies = new(StringComparer.Ordinal);
 
     /// <summary>For each member, whether it still answers its first question as it did then. A clock needs time to show.</summary>
     private readonly ConcurrentDictionary<string, Func<bool>> _repeatsFirstAnswer = new(StringComparer.Ordinal);
@@ -19,21 +25,71 @@ internal sealed class CheckedVariant
     /// <summary>The member that once gave two answers. No run can be repeated then, so every later question fails too.</summary>
     private volatile string? _wavering;
 
-    public CheckedVariant(RaftVariant variant)
+    /// <param name="parameters">Those that were changed, as they follow its name.</param>
+    public CheckedVariant(RaftVariant variant, string parameters = "")
     {
         (_variant, Class) = (variant, variant.GetType().FullName!);
 
         // Until its name is known, an error names its class.
         Name = Class;
-        Name = Ask(nameof(RaftVariant.Name), () => variant.Name);
-        HasOwnTimeouts = new Func<VariantNode, TimeSpan, int, TimeSpan>(variant.ElectionTimeout).Method.DeclaringType != typeof(RaftVariant);
+        Name = Ask(nameof(RaftVariant.Name), () => variant.Name) + parameters;
+        HasOwnTimeouts = IsOwn(variant.ElectionTimeout);
+        HandsOver = IsOwn(variant.HandsOverTo);
+        ChoosesLeaders = HandsOver || IsOwn(variant.Stands) || IsOwn(new Func<VariantNode, NodeId, bool>(variant.Votes))
+            || IsOwn(new Func<VariantNode, NodeId, LogPosition, bool>(variant.Votes));
+
+        static bool IsOwn(Delegate hook) => hook.Method.DeclaringType != typeof(RaftVariant);
     }
 
     public string Name { get; }
 
+    /// <summary>Its name with all parameters, also those that have their defaults.</summary>
+    public string FullName =>
+        KnownVariants.BareName(Name) + string.Concat(Parameters.Select(static one => VariantParameters.Format(one.Name, one.Value)));
+
+    public (string Name, object Value)[] Parameters => VariantParameters.Of(_variant);
+
     public string Class { get; }
 
+    /// <summary>Identifies its compiled code.</summary>
+    public string Build => _variant.GetType().Module.ModuleVersionId.ToString("N")[..8];
+
+    /// <summary>The file from which it was loaded, or null.</summary>
+    public string? File { get; init; }
+
     public bool HasOwnTimeouts { get; }
+
+    public bool HandsOver { get; }
+
+    /// <summary>Whether it decides who stands, who votes or who leads.</summary>
+    public bool ChoosesLeaders { get; }
+
+    /// <summary>Whether it can differ from Raft in more than its quorums.</summary>
+    public bool SeesNodes => HasOwnTimeouts || ChoosesLeaders;
+
+    /// <summary>Whether a candidacy or a vote has depended on <see cref="VariantNode.WasHistoryRead"/>.</summary>
+    public bool HasChosenByHistory { get; private set; }
+
+    /// <summary>Why a part of its code could not be loaded when it was first needed, or null. That is no fault of its rules.</summary>
+    public string? LoadFailure { get; private set; }
+
+    /// <summary>The same variant with the parameters of a name.</summary>
+    /// <inheritdoc cref="VariantParameters.Apply" path="/exception"/>
+    public CheckedVariant As(string name)
+    {
+        if (!_copies.TryGetValue(name, out CheckedVariant? copy))
+        {
+            RaftVariant changed = VariantParameters.Apply(_variant, name.Split(VariantParameters.Separator).Skip(1));
+            if (_copies.Count > MaxKeptCopies)
+            {
+                _copies.Clear();
+            }
+
+            copy = _copies.GetOrAdd(name, new CheckedVariant(changed, name[Name.Length..]) { File = File });
+        }
+
+        return copy;
+    }
 
     public VariantQuorums QuorumsOf(ImmutableArray<NodeId> voters)
     {
@@ -46,16 +102,21 @@ internal sealed class CheckedVariant
     }
 
     /// <summary>Stands for its quorums among n1 alone up to n1 to n10. Groups store it, so its formula must stay.</summary>
-    public ulong Mark() => CopyHash.Of(string.Concat(Enumerable.Range(1, VariantQuorums.MaxTabled)
-        .Select(size => QuorumsOf([.. Enumerable.Range(1, size).Select(NodeId.Of)]).Answers)));
+    public ulong Mark() =>
+        CopyHash.Of(string.Concat(Enumerable.Range(1, MarkedSizes).Select(size => QuorumsOf(QuorumProof.First(size)).Answers)));
 
     public bool Elects(NodeId[] nodes, ImmutableArray<NodeId> voters) => Ask(nameof(Elects), () => _variant.Elects(nodes, voters));
 
     public bool Commits(NodeId[] nodes, ImmutableArray<NodeId> voters) => Ask(nameof(Commits), () => _variant.Commits(nodes, voters));
 
-    public bool Stands(VariantNode node) => Ask(nameof(Stands), () => _variant.Stands(node));
+    public bool Stands(VariantNode node) => Choose(nameof(Stands), node, () => _variant.Stands(node));
 
-    public bool Votes(VariantNode node, NodeId candidate) => Ask(nameof(Votes), () => _variant.Votes(node, candidate));
+    public bool Votes(VariantNode node, NodeId candidate, LogPosition log) =>
+        Choose(nameof(Votes), node, () => _variant.Votes(node, candidate, log));
+
+    public long? Tells(VariantNode node, NodeId peer) => Ask(nameof(Tells), () => _variant.Tells(node, peer));
+
+    public NodeId? HandsOverTo(VariantNode node) => Ask(nameof(HandsOverTo), () => _variant.HandsOverTo(node));
 
     public TimeSpan ElectionTimeout(VariantNode node, TimeSpan drawn, int elections)
     {
@@ -67,6 +128,17 @@ internal sealed class CheckedVariant
     }
 
     public InvalidOperationException Failure(string what, Exception? cause = null) => new($"the variant '{Name}' {what}", cause);
+
+    private bool Choose(string member, VariantNode node, Func<bool> ask)
+    {
+        bool answer = Ask(member, ask);
+        if (node.WasHistoryRead)
+        {
+            HasChosenByHistory = true;
+        }
+
+        return answer;
+    }
 
     private T Ask<T>(string member, Func<T> ask)
     {
@@ -82,6 +154,11 @@ internal sealed class CheckedVariant
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
+            if (error.GetBaseException() is FileNotFoundException or FileLoadException or TypeLoadException or MissingMemberException)
+            {
+                LoadFailure = error.GetBaseException().Message.Trim();
+            }
+
             throw Failure($"threw {error.GetType().Name} in {member}: {error.Message}", error);
         }
 

@@ -1,12 +1,16 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace RaftOrleans.Consensus;
 
 /// <summary>
 /// Changes a few decisions of the node, for an experiment. Each method has Raft's own rule as its default. Applications refuse variants.
 /// </summary>
 /// <remarks>
-/// All nodes, runs and threads share one instance, so each answer must follow from the arguments alone. A variant that throws or changes
-/// its mind stops the node, with an error that names the variant.
+/// All nodes, runs and threads share one instance, so each answer must follow from the arguments and the parameters alone. A variant
+/// that throws or changes its mind stops the node, with an error that names the variant. Its parameters are its public properties with
+/// a setter, if they are numbers, flags or a <see cref="RegionMap"/>.
 /// </remarks>
+[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)]
 public abstract class RaftVariant
 {
     /// <summary>Its name in commands and files: 1 to 48 lowercase letters, digits or hyphens, and not <c>standard</c>.</summary>
@@ -36,30 +40,25 @@ public abstract class RaftVariant
     /// <summary>Whether a node considers the request of a candidate, by Raft's rules of voting. Otherwise it ignores the request.</summary>
     public virtual bool Votes(VariantNode node, NodeId candidate) => true;
 
+    /// <summary>The same for a variant that compares the logs. By default, it asks the other overload.</summary>
+    /// <param name="candidateLog">The end of the candidate's log. The node's own is <see cref="VariantNode.LastLog"/>.</param>
+    public virtual bool Votes(VariantNode node, NodeId candidate, LogPosition candidateLog) => Votes(node, candidate);
+
+    /// <summary>A number that each message to a peer carries, or null. The peer sees it as <see cref="VariantPeer.Told"/>.</summary>
+    /// <remarks>It is not stored. Followers send messages only to their leader, and in elections.</remarks>
+    public virtual long? Tells(VariantNode node, NodeId peer) => null;
+
+    /// <summary>The node to which a leader hands its office over. It is asked at each heartbeat, and stays for null or itself.</summary>
+    /// <remarks>The leader also stays while that node does not vote or does not follow, and pauses after an attempt.</remarks>
+    public virtual NodeId? HandsOverTo(VariantNode node) => null;
+
     /// <summary>Makes it known by its name in this process, so that a scenario file can choose it. It may be called again.</summary>
     /// <exception cref="InvalidOperationException">Its name is invalid, or a variant of another class has it.</exception>
     public void Register() => KnownVariants.Add(this);
 
-    /// <summary>Registers it, and gives options with which a new group runs it.</summary>
+    /// <summary>Registers it, and gives options with which a new group runs it with its present parameters.</summary>
     /// <inheritdoc cref="Register" path="/exception"/>
-    public RaftOptions ApplyTo(RaftOptions options) => options with { Variant = KnownVariants.Add(this).Name };
-}
+    public RaftOptions ApplyTo(RaftOptions options) => options with { Variant = KnownVariants.Add(this).FullName };
 
-/// <summary>The node for which a <see cref="RaftVariant"/> decides.</summary>
-public sealed class VariantNode
-{
-    internal VariantNode(NodeId id, long term, IReadOnlyList<NodeId> voters, RaftOptions options) =>
-        (Id, Term, Voters, Options) = (id, term, voters, options);
-
-    /// <summary>Its identity. Use <see cref="NodeId.Number"/> for what should outlast the loss of its disk.</summary>
-    public NodeId Id { get; }
-
-    /// <summary>Its current term.</summary>
-    public long Term { get; }
-
-    /// <summary>The voters of its latest membership, in order; none while it is no member yet.</summary>
-    public IReadOnlyList<NodeId> Voters { get; }
-
-    /// <summary>The options of its group.</summary>
-    public RaftOptions Options { get; }
+    internal RaftVariant Copy() => (RaftVariant)MemberwiseClone();
 }

@@ -7,7 +7,7 @@ namespace RaftOrleans.Consensus;
 internal sealed class VariantQuorums
 {
     /// <summary>Up to so many voters, the variant is asked about every subset at once. That covers every group of the search.</summary>
-    public const int MaxTabled = 10;
+    public const int MaxTabled = 11;
 
     private readonly CheckedVariant _variant;
     private readonly ImmutableArray<NodeId> _voters;
@@ -35,6 +35,14 @@ internal sealed class VariantQuorums
 
     public bool Commits(Func<NodeId, bool> has) => _commits?[BitsOf(has)] ?? _variant.Commits([.. _voters.Where(has)], _voters);
 
+    /// <param name="bits">A set, by the places among the voters. There must be a table.</param>
+    public bool Elects(int bits) => _elects![bits];
+
+    /// <inheritdoc cref="Elects(int)"/>
+    public bool Commits(int bits) => _commits![bits];
+
+    public NodeId[] NodesOf(int bits) => [.. _voters.Where((_, place) => (bits & (1 << place)) != 0)];
+
     private int BitsOf(Func<NodeId, bool> has)
     {
         int bits = 0;
@@ -45,8 +53,6 @@ internal sealed class VariantQuorums
 
         return bits;
     }
-
-    private NodeId[] NodesOf(int bits) => [.. _voters.Where((_, place) => (bits & (1 << place)) != 0)];
 
     private bool IsOfMajorities(bool[]? table) =>
         table?.Index().All(set => set.Item == (2 * BitOperations.PopCount((uint)set.Index) > _voters.Length)) == true;

@@ -41,7 +41,7 @@ internal sealed class SiloCommandLine
             SettingKeys.StoragePath),
         (Make("--seed", "n", "The seed of the world; the same seed gives the same run of the simulated world"), SettingKeys.Seed),
         (Make("--node", "command", "Your own node in the simulated world, such as \"python3 node.py\""), SettingKeys.Node),
-        (Make("--variants", "file.dll", "Load the variants of Raft in this assembly"), SettingKeys.Variants),
+        (Make("--variants", "file", "Load the variants of Raft in this .cs file, project or assembly"), SettingKeys.Variants),
         (Make("--variant", "name", "The variant of Raft of the first groups"), SettingKeys.Variant),
         (Make("--follow", "all|node|off", "Print the elections and faults of all nodes, every step of one node, or nothing"),
             SettingKeys.Follow),

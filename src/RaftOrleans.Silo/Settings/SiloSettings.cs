@@ -18,7 +18,7 @@ internal sealed record SiloSettings
     [Setting("Your own node in the simulated world: a program that speaks lines of JSON, such as `python3 node.py`.", nameof(SettingFormat.Command))]
     public IReadOnlyList<string>? Node { get; init; }
 
-    [Setting("An assembly whose variants of Raft the host loads and runs.", Allowed = "a .dll file")]
+    [Setting("A file whose variants of Raft the host loads and runs.", Allowed = "a .cs file, a project or a .dll file")]
     public string? Variants { get; init; }
 
     [Setting("The variant of Raft of the groups that the host creates at its start.", Allowed = "a loaded variant", Default = "`standard`")]

@@ -68,7 +68,7 @@ internal static class SiloSettingsReader
         {
             if (settings.Variants is { } file)
             {
-                VariantFiles.Load(file);
+                VariantFiles.Load(file, Console.Error);
             }
 
             if (KnownVariants.WhyNot(variant) is { } absent)

@@ -13,7 +13,24 @@ internal static class Demands
         options.Variant is null || JudgedQuorums.Of(options.Variant).CanServe(members, voter => !isAway(voter));
 
     /// <summary>The longest time that one of some nodes waits for a leader, as far as the search waits with it.</summary>
-    public static TimeSpan LongestTimeout(this RaftOptions options, IReadOnlyList<NodeId> nodes)
+    public static TimeSpan LongestTimeout(this RaftOptions options, IReadOnlyList<NodeId> nodes) =>
+        LongestTimeout(options, nodes, FailedElections);
+
+    /// <summary>How many usual timeouts the first one of the slowest node lasts.</summary>
+    public static int Slowness(this RaftOptions options, IReadOnlyList<NodeId> nodes)
+    {
+        try
+        {
+            return (int)(LongestTimeout(options, nodes, elections: 0) / options.ElectionTimeoutMax);
+        }
+        catch (InvalidOperationException)
+        {
+            // The run asks the same question, and reports the failure.
+            return 1;
+        }
+    }
+
+    private static TimeSpan LongestTimeout(RaftOptions options, IReadOnlyList<NodeId> nodes, int elections)
     {
         TimeSpan usual = options.ElectionTimeoutMax;
         if (KnownVariants.Find(options.Variant) is not { } variant)
@@ -21,7 +38,10 @@ internal static class Demands
             return usual;
         }
 
-        long longest = nodes.Max(node => variant.ElectionTimeout(new(node, 1, nodes, options), usual, FailedElections).Ticks);
+        long longest = nodes.Max(node => variant.ElectionTimeout(Starting(node), usual, elections).Ticks);
         return TimeSpan.FromTicks(Math.Clamp(longest, usual.Ticks, MaxTimesUsual * usual.Ticks));
+
+        VariantNode Starting(NodeId node) =>
+            new(node, 1, nodes, options) { Peers = [.. nodes.Where(peer => peer != node).Select(static peer => new VariantPeer(peer))] };
     }
 }

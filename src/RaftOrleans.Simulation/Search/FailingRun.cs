@@ -49,7 +49,8 @@ public sealed record FailingRun
     /// <summary>The name of its file.</summary>
     [JsonIgnore]
     public string FileName => State is null
-        ? FormattableString.Invariant($"run-{Plan.Seed}{((Broken ?? Plan.Options.Variant) is { } name ? $"-{name}" : "")}.json")
+        ? FormattableString.Invariant(
+            $"run-{Plan.Seed}{((Broken ?? KnownVariants.BareName(Plan.Options.Variant)) is { } name ? $"-{name}" : "")}.json")
         : FormattableString.Invariant($"{State.Name}-seed-{Plan.Seed}.json");
 
     /// <summary>The moment of its violation, or the end of its faults where it has none.</summary>

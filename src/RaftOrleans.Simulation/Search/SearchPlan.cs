@@ -136,13 +136,29 @@ public sealed record SearchPlan
     /// The same run with a variant. A change of members could make a quorum depend on a disk that is lost, so seeds take turns with both.
     /// Quorums may be wrong for one size alone, so every fifth seed has six to nine nodes.
     /// </summary>
-    internal SearchPlan WithVariant(string? variant) => variant is null ? this : this with
+    /// <remarks>Long timeouts stretch the run. Otherwise its faults would end before they had met an election.</remarks>
+    internal SearchPlan WithVariant(string? variant, bool drawsSize)
     {
-        Options = Options with { Variant = variant },
-        Nodes = Seed % 5 == 0 ? 6 + (int)(Seed / 5 & 3) : Nodes,
-        Faults = WithOneOf(FaultKinds.MembershipChanges, FaultKinds.Wipes | FaultKinds.BitRot),
-        Moves = Moves & ~SearchMoves.Calm,
-    };
+        if (variant is null)
+        {
+            return this;
+        }
+
+        RaftOptions options = Options with { Variant = variant };
+        int nodes = drawsSize && Seed % 5 == 0 ? 6 + (int)(Seed / 5 & 3) : Nodes;
+        int stretch = options.Slowness(QuorumProof.First(nodes));
+        return this with
+        {
+            Options = options,
+            Nodes = nodes,
+            Faults = WithOneOf(FaultKinds.MembershipChanges, FaultKinds.Wipes | FaultKinds.BitRot),
+            Moves = Moves & ~SearchMoves.Calm,
+            FaultTime = FaultTime * stretch,
+            FaultInterval = FaultInterval * stretch,
+            ThinkTime = ThinkTime * stretch,
+            Patience = Patience * stretch,
+        };
+    }
 
     /// <summary>Every eighth seed has a state that takes longer to write than an election timeout.</summary>
     internal SearchPlan WithDrawnStateTime() =>

@@ -47,7 +47,8 @@ public static class SearchRun
         bool isJudged = true;
         try
         {
-            world.RunUntil(() => group.Violations.Count > 0, plan.FaultTime);
+            world.RunUntil(IsViolated, plan.FaultTime);
+            observer.Watch?.Look(group);
             begun.Faults.Heal();
             if (group.Violations.Count == 0)
             {
@@ -71,8 +72,16 @@ public static class SearchRun
             plan, violations, workload.History, world.Log.Hash, world.Events, world.Deliveries, world.Now, group.CommittedIndex, isJudged)
         {
             Costs = group.Costs,
+            Leaderless = observer.Watch?.Leaderless ?? default,
+            Overruled = observer.Watch?.Overruled,
             Away = begun.Faults.Stuck.IsNone ? away : [new Move.StayAway(begun.Faults.Stuck.Number, Absence.Stalled)],
         };
+
+        bool IsViolated()
+        {
+            observer.Watch?.Look(group);
+            return group.Violations.Count > 0;
+        }
     }
 
     private static TimeSpan Patience(SimulatedGroup group, SearchPlan plan)
@@ -241,6 +250,8 @@ public sealed record SearchObserver
 
     /// <summary>Gets the group when all is over, or null.</summary>
     public Action<SimulatedGroup>? AtEnd { get; init; }
+
+    internal ServiceWatch? Watch { get; init; }
 }
 
 /// <summary>The result of one run of the search.</summary>
@@ -263,8 +274,16 @@ public sealed record SearchResult(
 
     internal GroupCosts Costs { get; init; }
 
-    /// <summary>What the same plan costs without its variant.</summary>
-    internal GroupCosts StandardCosts { get; init; }
+    /// <inheritdoc cref="GroupService.Leaderless"/>
+    internal TimeSpan Leaderless { get; init; }
+
+    internal GroupService Service => new(Committed, History.Count(static call => call.Outcome == OperationOutcome.Ok), Leaderless);
+
+    /// <inheritdoc cref="RaftNode.Overruled"/>
+    internal string? Overruled { get; init; }
+
+    /// <summary>The run of the same plan without its variant; null without one.</summary>
+    internal SearchResult? Twin { get; init; }
 
     /// <summary>The nodes that still had a fault at the end.</summary>
     internal IReadOnlyList<Move.StayAway> Away { get; init; } = [];

@@ -21,8 +21,7 @@ public sealed class SwarmSearch
     private long _deliveries;
     private TimeSpan _simulated;
     private ulong _hash;
-    private GroupCosts _costs;
-    private GroupCosts _standardCosts;
+    private SearchCoverage _coverage = new();
 
     private SwarmSearch(SwarmSearchOptions options, Func<long, SearchResult?> execute)
     {
@@ -75,15 +74,16 @@ public sealed class SwarmSearch
 
     private static SearchResult Execute(SearchPlan plan, BrokenRule? broken)
     {
-        SearchResult result = SearchRun.Execute(plan, broken);
         if (plan.Options.Variant is null)
         {
-            return result;
+            return SearchRun.Execute(plan, broken);
         }
 
-        SearchResult standard = SearchRun.Execute(plan with { Options = plan.Options with { Variant = null } }, broken);
-        SearchResult told = result.Violations.Count == 0 && standard.Violations.Count > 0 ? standard : result;
-        return told with { StandardCosts = standard.Costs };
+        (SearchResult result, SearchResult standard) =
+            (Watched(plan), Watched(plan with { Options = plan.Options with { Variant = null } }));
+        return (result.Violations.Count == 0 && standard.Violations.Count > 0 ? standard : result) with { Twin = standard };
+
+        SearchResult Watched(SearchPlan one) => SearchRun.Execute(one, broken, new SearchObserver { Watch = new() });
     }
 
     private void Work(Action<SwarmProgress>? progress, CancellationToken cancellation)
@@ -120,7 +120,7 @@ public sealed class SwarmSearch
         _simulated += result.SimulatedTime;
         _deliveries += result.Deliveries;
         _committed += result.Committed;
-        (_costs, _standardCosts) = (_costs + result.Costs, _standardCosts + result.StandardCosts);
+        _coverage = _coverage.With(result);
         _unjudged += result.IsHistoryJudged ? 0 : 1;
 
         // A sum does not depend on the order in which the runs have ended.
@@ -139,11 +139,7 @@ public sealed class SwarmSearch
     private SwarmReport Report()
     {
         SearchResult[] failures = [.. _failures.OrderBy(failure => failure.Plan.Seed).Take(_options.KeepsGoing ? int.MaxValue : 1)];
-        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash)
-        {
-            Costs = _costs,
-            StandardCosts = _standardCosts,
-        };
+        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash) { Coverage = _coverage };
     }
 }
 
@@ -173,6 +169,9 @@ public sealed record SwarmSearchOptions
 
     /// <summary>The name of the nodes' variant, or null.</summary>
     internal string? Variant { get; init; }
+
+    /// <summary>The numbers of nodes, with which the seeds take turns; null to draw them. No drawn fault then changes the members.</summary>
+    internal IReadOnlyList<int>? Sizes { get; init; }
 
     /// <summary>The kinds of faults of every run, within Raft's model or beyond it; null to draw them from each seed.</summary>
     public FaultKinds? Faults { get; init; }
@@ -216,6 +215,7 @@ public sealed record SwarmSearchOptions
         + (Time is { } time ? FormattableString.Invariant($" --time {time.TotalSeconds:0.###}s") : "")
         + (Broken is { } rule ? $" --break {rule.Name}" : "")
         + (Variant is null ? "" : $" --variant {Variant}")
+        + (Sizes is null ? "" : $" --nodes {string.Join(',', Sizes)}")
         + (FaultWords is { } faults ? $" --faults {faults}" : "");
 
     /// <summary>The plan of a seed.</summary>
@@ -227,7 +227,7 @@ public sealed record SwarmSearchOptions
             { Broken: not null } => PlanWithoutSleepOf(seed).WithDrawnMoves(),
             _ => PlanWithoutMovesOf(seed).WithDrawnMoves(),
         };
-        return plan.WithVariant(Variant);
+        return WithoutNewMembers(plan).WithVariant(Variant, drawsSize: Sizes is null);
     }
 
     internal SearchPlan PlanWithoutMovesOf(long seed) => PlanWithoutSleepOf(seed).WithDrawnSleep();
@@ -235,9 +235,15 @@ public sealed record SwarmSearchOptions
     /// <summary>The plan of a seed for nodes of the user, which cannot sleep.</summary>
     internal SearchPlan GuestPlanOf(long seed) => PlanWithoutSleepOf(seed).ForGuests();
 
+    private SearchPlan WithoutNewMembers(SearchPlan plan) => Sizes is null ? plan : plan with
+    {
+        Faults = (plan.Faults & ~(FaultKinds.MembershipChanges | FaultKinds.Wipes | FaultKinds.BitRot)) | (Faults ?? FaultKinds.None),
+    };
+
     private SearchPlan PlanWithoutSleepOf(long seed)
     {
         SearchPlan plan = SearchPlan.Draw(seed);
+        plan = Sizes is null ? plan : (plan with { Nodes = Sizes[(int)((ulong)seed % (ulong)Sizes.Count)] }).WithFaults(plan.Faults);
         plan = Broken is null ? plan.WithDrawnDisks() : plan;
         plan = Broken is null || !Broken.Host.KeepsStateWorkOutOfTurns() ? plan.WithDrawnStateTime() : plan;
 
@@ -272,9 +278,5 @@ public sealed record SwarmReport(
     SwarmProgress Totals,
     ulong EventHash)
 {
-    /// <summary>The sums over all runs.</summary>
-    internal GroupCosts Costs { get; init; }
-
-    /// <summary>Those of the same runs without their variant.</summary>
-    internal GroupCosts StandardCosts { get; init; }
+    internal SearchCoverage Coverage { get; init; } = new();
 }

@@ -37,7 +37,8 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     [Fact]
     public async Task A_saved_run_repeats_with_its_variant()
     {
-        (await RunAsync("fuzz", "--variant", "disjoint-quorums", "--out", _folder)).EndsWith(1);
+        string[] search = ["fuzz", "--variant", "disjoint-quorums", "--keep-going", "--runs", "1", "--nodes", "2"];
+        (await RunAsync([.. search, "--out", _folder])).EndsWith(1);
 
         Raft replay = (await RunAsync("replay", Assert.Single(Directory.GetFiles(_folder)))).EndsWith(1);
 
@@ -47,13 +48,18 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
     [Fact]
     public async Task A_search_prints_the_sums_of_both() => Assert.Matches(
-        @"backoff-timeouts used \d+ terms.*\s+standard Raft used \d+ terms",
+        @"backoff-timeouts used \d+ terms.*\s+.*committed.*answered.*without a leader\s+standard Raft used \d+ terms",
         (await RunAsync("fuzz", "--variant", "Backoff-Timeouts", "--runs", "3")).Succeeds().Out);
 
     /// <summary>A client is 5 ms from the leader, which needs an answer from 5 ms away or from 40 ms away.</summary>
     [Theory]
     [InlineData("standard", 10 + 80)]
     [InlineData("flexible-quorums", 10 + 10)]
+    [InlineData("quorum-sizes", 10 + 10)]
+    [InlineData("quorum-sizes:commit=3", 10 + 80)]
+    [InlineData("grid-quorums", 10 + 10)]
+    [InlineData("region-quorums", 10 + 10)]
+    [InlineData("region-quorums:regions=one", 10 + 80)]
     public async Task Two_near_nodes_commit_without_the_far_ones(string variant, double milliseconds)
     {
         JsonElement run = (await RunAsync("scenario", "run", Sample("far-nodes"), "--variant", variant, "--json")).Succeeds().Json;
@@ -69,6 +75,61 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
         Assert.Matches(@"standard +([4-9]|1[0-2]) passed", study.Out);
         Assert.Matches("priority-elections +30 passed", study.Out);
+    }
+
+    /// <summary>The README of the samples works these out.</summary>
+    [Theory]
+    [InlineData("planned-successor", true, 1_020, 1_130)]
+    [InlineData("decaying-priorities", true, 1_920, 4_030)]
+    [InlineData("measured-timeouts", false, 140, 470)]
+    public async Task A_failover_takes_the_time_that_its_sample_says(string variant, bool sticks, double least, double most)
+    {
+        string[] study = ["--variant", variant, "--set", $"leaderStickiness={sticks}", "--runs", "10", "--json"];
+
+        JsonElement runs = (await RunAsync(["scenario", "run", Sample("crash"), .. study])).Succeeds().Json.GetProperty("runs");
+
+        Assert.InRange(runs.EnumerateArray().Select(static run => run.GetProperty("election_ms").GetDouble()).Order().ElementAt(5), least, most);
+    }
+
+    [Fact]
+    public async Task A_witness_does_not_lead_after_a_failover()
+    {
+        Raft study = await RunAsync("scenario", "run", Sample("witness"), "--vary", "variant=standard,witness", "--runs", "20");
+
+        Assert.Matches("standard +.*broken", study.Out);
+        Assert.Matches("witness +20 passed", study.Out);
+    }
+
+    [Theory]
+    [InlineData("far-nodes --variant quorum-sizes --vary commit=2,3", @"write latency \(ms\) +2 +20\.\d.*\s+3 +90\.\d")]
+    [InlineData("crash --variant measured-timeouts", "hint: a timeout below ElectionTimeoutMin was overruled")]
+    [InlineData("crash --variant flexible-quorums", "hint: with 5 nodes, the variant is standard Raft")]
+    public async Task A_scenario_varies_parameters_and_says_where_its_variant_has_not_counted(string command, string pattern)
+    {
+        string[] words = command.Split(' ');
+
+        Assert.Matches(pattern, (await RunAsync(["scenario", "run", Sample(words[0]), .. words[1..]])).Succeeds().Out);
+    }
+
+    [Theory]
+    [InlineData("fuzz --variant flexible-quorums --nodes 3 --runs 2", "never differed from standard Raft")]
+    [InlineData("explore --variant flexible-quorums --terms 1 --writes 0 --crashes 0", "does not differ from standard Raft")]
+    [InlineData("explore --variant witness --nodes 3", "no hand-overs")]
+    public async Task A_search_that_has_not_tried_its_variant_gives_no_verdict(string command, string words)
+    {
+        Raft search = (await RunAsync(command.Split(' '))).EndsWith(4);
+
+        Assert.Contains(words, search.Out + search.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Two_sites_that_both_elect_give_two_leaders_on_grains()
+    {
+        string file = Path.Combine(_folder, "found.yaml");
+
+        (await RunAsync("fuzz", "--variant", "quorum-sizes:commit=4:elect=2", "--scenario", file)).EndsWith(1);
+
+        Assert.Equal("ElectionSafety", (await new LiveScenario(host.Lab, ScenarioFile.Load(file), new()).RunAsync(default)).Violation?.Property);
     }
 
     [Fact]
@@ -89,6 +150,10 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
     [Theory]
     [InlineData("fuzz --variant absent", "choose one of backoff-timeouts")]
+    [InlineData("fuzz", "choose one with --variant")]
+    [InlineData("scenario run leader-crash", "choose one with --variant")]
+    [InlineData("fuzz --variant quorum-sizes:commit=x", "needs a whole number")]
+    [InlineData("fuzz --variant quorum-sizes --nodes 3,12", "from 1 to 11")]
     [InlineData("fuzz --variant flexible-quorums --break 2", "cannot be combined with --break")]
     [InlineData("scenario run leader-crash --variant absent", "'absent' is not loaded")]
     public async Task A_wrong_choice_is_named(string command, string words) => (await RunAsync(command.Split(' '))).EndsWith(2).Says(words);
@@ -96,11 +161,11 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     [Fact]
     public async Task A_file_without_variants_is_named_with_its_cause()
     {
-        string text = Path.Combine(_folder, "Variant.cs");
+        string text = Path.Combine(_folder, "Variant.txt");
         await File.WriteAllTextAsync(text, "class Mine { }");
 
         (await LoadAsync(Path.Combine(_folder, "absent.dll"))).Says("there is no such file");
-        (await LoadAsync(text)).Says("it is not an assembly");
+        (await LoadAsync(text)).Says("no assembly of .NET");
         (await LoadAsync(typeof(Scenario).Assembly.Location)).Says("no public class that derives from RaftVariant");
 
         static async Task<Raft> LoadAsync(string file) =>

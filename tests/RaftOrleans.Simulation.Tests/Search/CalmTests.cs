@@ -121,7 +121,7 @@ public sealed class CalmTests
     [Tier(Tier.Gate)]
     public void The_sums_of_a_search_stay_within_a_tenth()
     {
-        GroupCosts sums = SwarmSearch.Run(new SwarmSearchOptions { Runs = 500 }).Costs;
+        GroupCosts sums = SwarmSearch.Run(new SwarmSearchOptions { Runs = 500 }).Coverage.Costs;
 
         AssertNear(6_300, sums.Terms);
         AssertNear(1_060_000, sums.Messages);

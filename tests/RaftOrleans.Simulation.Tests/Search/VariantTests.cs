@@ -16,6 +16,12 @@ public sealed class VariantTests
         new FlexibleQuorums(),
         new PriorityElections(),
         new BackoffTimeouts(),
+        new DecayingPriorities(),
+        new PlannedSuccessor(),
+        new Witness(),
+        new MeasuredTimeouts(),
+        new GridQuorums(),
+        new RegionQuorums(),
         new Sets("weighted", elects: HasMostWeight, commits: HasMostWeight),
         new Sets("all-commit", commits: static (nodes, voters) => nodes.Count == voters.Count),
         new Sets("all-elect", static (nodes, voters) => nodes.Count == voters.Count, static (nodes, _) => nodes.Count > 0),
@@ -37,14 +43,14 @@ public sealed class VariantTests
     }
 
     [Fact]
-    public void Quorums_that_do_not_meet_are_found_and_the_standard_is_counted_beside_them()
+    public void Quorums_that_do_not_meet_are_found_and_a_run_that_ends_early_is_not_compared()
     {
         new DisjointQuorums().Register();
 
         SwarmReport report = SwarmSearch.Run(new SwarmSearchOptions { Variant = "disjoint-quorums", Runs = 20, Cores = 1 });
 
         Assert.EndsWith("can elect without it", Assert.Single(report.Failures).Violations[0].Conflict, StringComparison.Ordinal);
-        Assert.True(report.StandardCosts.Messages > report.Costs.Messages);
+        Assert.Equal(report.Totals.Runs == 1, report.Coverage is { Costs.Messages: 0, StandardCosts.Messages: 0 });
     }
 
     [Fact]
@@ -207,7 +213,8 @@ public sealed class VariantTests
 
         SwarmReport report = SwarmSearch.Run(new SwarmSearchOptions { Variant = "same", FirstSeed = 14, Runs = 7, Cores = 1 });
 
-        Assert.Equal(report.StandardCosts, report.Costs);
+        Assert.Equal((report.Coverage.StandardCosts, report.Coverage.StandardService), (report.Coverage.Costs, report.Coverage.Service));
+        Assert.Contains("never differed", report.Coverage.WhyNoVerdict(hasVariant: true), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -40,7 +40,7 @@ public sealed class GuideTests(ITestOutputHelper output)
 
     [NetworkNamespaceFact]
     public Task A_variant_works_as_shown() => FollowAsync(output, [Variants], $"""
-        rm out && ln -s '{RepositoryTop.OutputOf("Variants")}' out && cp '{RepositoryTop.Find()}'/samples/Variants/*.yaml .
+        cp '{RepositoryTop.Find()}'/samples/Variants/*.* .
         """);
 
     internal static async Task FollowAsync(ITestOutputHelper output, string[] pages, string preparation = "")

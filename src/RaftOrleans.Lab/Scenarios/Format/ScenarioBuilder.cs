@@ -22,6 +22,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
         GroupSpecification group = BuildGroup(root) with { BrokenRule = (root["rules"] as YamlMap)?.Text("broken") };
         SetupReader setup = new(root["network"] as YamlMap, root["workload"] as YamlMap, problems);
         group = group with { Network = setup.ReadLinks(), Layout = setup.ReadLayout(), BeginsWithoutPromises = group.Logs is not null };
+        group = group.WithVariant(ScenarioVariant.Read(root["group"] as YamlMap, group.Layout, problems));
         _nodes.Count = group.Nodes;
         string name = root.TextOrNull("name") ?? defaultName;
         string[] parameters = [.. (root[ScenarioParameters.Key] as YamlMap)?.Entries.Select(static entry => entry.Key.Text) ?? []];
@@ -44,6 +45,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             IsByHand = IsSet(root, "byHand"),
             IsNarrated = IsSet(root, "narrated"),
             IsNamed = root["name"] is not null,
+            NamesVariant = (root["group"] as YamlMap)?["variant"] is not null,
             Parameters = parameters,
             Study = root["study"] is YamlMap study ? BuildStudy(study, parameters) : null,
             TeachesViolation = root["lesson"] is not null && root["expect"] is not null && (root["rules"] is not null || SaysBeyond(root)),
@@ -128,13 +130,6 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
                 string key = ScenarioGrammar.Camel(option.Name);
                 problems.Add(given[key] ?? given, $"group.options.{key}", option.Problem);
             }
-        }
-
-        options = options with { Variant = KnownVariants.Read(map?.TextOrNull("variant")) };
-        if (KnownVariants.WhyNot(options.Variant) is { } absent)
-        {
-            problems.Add(map!["variant"]!, "group.variant", $"cannot be used, because {absent}");
-            options = options with { Variant = null };
         }
 
         return new GroupSpecification { Name = "scenario", Nodes = nodes, Options = options, Logs = BuildLogs(map?["logs"] as YamlMap, nodes) };

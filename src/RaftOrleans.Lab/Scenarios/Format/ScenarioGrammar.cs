@@ -216,8 +216,13 @@ internal static partial class ScenarioGrammar
         new YamlMapField(
             "variant",
             YamlTextShape.Matching(
-                $"^[A-Za-z0-9-]{{1,{KnownVariants.MaxNameLength}}}$", $"the name of a variant, or {KnownVariants.Standard}"),
+                $"^[A-Za-z0-9-]{{1,{KnownVariants.MaxNameLength}}}(:[A-Za-z0-9_]+=[A-Za-z0-9_.+-]+)*$",
+                $"the name of a variant, such as sizes or sizes:commit=2, or {KnownVariants.Standard}"),
             "A variant of Raft that the console, the host or the test has loaded; default standard."),
+        new YamlMapField(
+            ScenarioVariant.ParametersKey,
+            new YamlTableShape(Identifier, ScenarioVariant.Value, MaxNamed),
+            "Values for the parameters of the variant. Standard Raft ignores them."),
         new YamlMapField(
             "preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
 

@@ -15,7 +15,7 @@ internal sealed record ScenarioSetting(string Section, YamlMapField Field)
     ];
 
     /// <summary>The shortest name that finds it.</summary>
-    public string Name { get; private init; } = Field.Name;
+    public string Name { get; init; } = Field.Name;
 
     public string Path => $"{Section}.{Field.Name}";
 
@@ -32,6 +32,7 @@ internal sealed record ScenarioSetting(string Section, YamlMapField Field)
         ];
         return Array.Find(all, one => one.Name == name)
             ?? Array.Find(all, one => one.Field.IsCalled(name) || $".{one.Path}".EndsWith($".{name}", StringComparison.OrdinalIgnoreCase))
+            ?? ScenarioVariant.FindSetting(name)
             ?? throw new LabException(
                 LabFailure.Invalid, $"there is no option '{name}'; {Spelling.Advice(name, [.. all.Select(static one => one.Name)])}");
     }

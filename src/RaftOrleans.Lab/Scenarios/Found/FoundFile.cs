@@ -8,8 +8,11 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
 {
     private const string Name = "found";
 
-    /// <summary>The seed of the run that it was made from; null for an explored way.</summary>
+    /// <summary>The seed of the run that it was made from, or null.</summary>
     public long? Seed { get; init; }
+
+    /// <summary>The quorums that it was made from, or null.</summary>
+    public QuorumGap? Gap { get; init; }
 
     /// <summary>
     /// The steps after <see cref="Steps"/> that heal a stuck or costly group and expect it to serve. None of them can go.

@@ -78,6 +78,9 @@ public sealed record Scenario
     /// <summary>Whether its text gives its name.</summary>
     internal bool IsNamed { get; init; }
 
+    /// <summary>Whether its file chooses a variant, or standard Raft by name.</summary>
+    internal bool NamesVariant { get; init; }
+
     /// <summary>The names of the file's parameters.</summary>
     internal IReadOnlyList<string> Parameters { get; init; } = [];
 

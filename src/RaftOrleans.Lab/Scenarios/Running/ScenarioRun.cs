@@ -217,6 +217,12 @@ internal sealed class ScenarioRun
         await Task.WhenAll(Scenario.IsByHand ? [] : _background);
         stopped = await RunAsync(Scenario.Expectations, "expectation", stopped);
         await CheckSafetyAsync();
+        foreach (string hint in stopped is null ? await VariantHints.OfAsync(this) : [])
+        {
+            TimelineEntry entry = new(TimelineEntry.SafetyPlace, VariantHints.Line, Elapsed, null, "check the variant", null, null);
+            await TellAsync(new ScenarioStep(), entry with { Hint = hint });
+        }
+
         TimeSpan duration = Elapsed;
         await Events.StopAsync(waits: !Scenario.IsByHand, Cancellation);
         ScenarioResult result = await ResultAsync(stopped, duration, recorder);

@@ -150,6 +150,11 @@ public sealed record NodeStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal Refill? Refill { get; init; }
 
+    /// <inheritdoc cref="RaftNode.Overruled"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Overruled { get; init; }
+
     /// <summary>Whether its silo has begun to stop; false from an earlier program.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -271,6 +276,7 @@ public static class NodeStatuses
             CopyDifference = core.CopyDifference,
             ComparedIndex = core.ComparedIndex,
             SnapshotFailure = core.SnapshotFailure,
+            Overruled = core.Overruled,
             Votes = core.Votes,
             Peers = core.Role == Role.Leader ? [.. core.Followers.Select(follower => PeerStatusOf(follower, core))] : [],
             Refill = core.IncomingSnapshot is var (received, size) ? new Refill(received, size) : null,

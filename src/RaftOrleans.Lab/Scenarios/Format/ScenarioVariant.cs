@@ -1,0 +1,46 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The variant of a scenario's group, with the parameters and regions that the file gives it.</summary>
+internal static class ScenarioVariant
+{
+    public const string ParametersKey = "variantParameters";
+
+    /// <summary>Begins the name of a parameter in <c>--set</c> and <c>--vary</c>.</summary>
+    private const string Prefix = "variant.";
+
+    public static YamlTextShape Value { get; } = YamlTextShape.Matching("^[A-Za-z0-9_.+-]+$", "a number, a flag, or regions such as us+us+eu");
+
+    /// <returns>Null for standard Raft, and for a variant that cannot be used.</returns>
+    public static string? Read(YamlMap? map, NetworkLayout? layout, ScenarioProblems problems)
+    {
+        if (KnownVariants.Read(map?.TextOrNull("variant")) is not { } named)
+        {
+            return null;
+        }
+
+        IEnumerable<string> regions = from parameter in KnownVariants.Find(named)?.Parameters ?? []
+                                      where parameter.Value is RegionMap && layout is { Regions.Count: > 0 }
+                                      select VariantParameters.Format(parameter.Name, string.Join(RegionMap.Separator, layout!.Regions));
+        IEnumerable<string> given = from entry in (map![ParametersKey] as YamlMap)?.Entries ?? []
+                                    select VariantParameters.Format(entry.Key.Text, (entry.Value as YamlText)?.Text ?? "");
+        string bare = KnownVariants.BareName(named);
+        string variant = string.Concat([bare, .. regions, named[bare.Length..], .. given]);
+        if (KnownVariants.WhyNot(variant) is { } wrong)
+        {
+            problems.Add(map["variant"]!, "group.variant", $"cannot be used, because {wrong}");
+            return null;
+        }
+
+        return variant;
+    }
+
+    /// <summary>The setting of a parameter. One of a loaded variant needs no prefix.</summary>
+    public static ScenarioSetting? FindSetting(string name)
+    {
+        bool hasPrefix = name.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase);
+        string own = (hasPrefix ? name[Prefix.Length..] : name).ToLowerInvariant();
+        return hasPrefix || KnownVariants.Names.Any(variant => KnownVariants.Find(variant)?.Parameters.Any(one => one.Name == own) == true)
+            ? new ScenarioSetting($"group.{ParametersKey}", new YamlMapField(own, Value, "")) { Name = Prefix + own }
+            : null;
+    }
+}

@@ -1,0 +1,81 @@
+using System.Text.Json;
+
+namespace RaftOrleans.Client.Tests;
+
+/// <summary>One command builds a variant, and says whether it is safe, live and cheap.</summary>
+[Tier(Tier.Gate)]
+public sealed class JudgeCommandTests : IDisposable
+{
+    private const string Sets = "(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters)";
+
+    private static readonly string Samples = Path.Combine(RepositoryTop.Find(), "samples", "Variants");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
+
+    public static TheoryData<string> SampleFiles => [.. Directory.GetFiles(Samples, "*.cs").Select(Path.GetFileName)!];
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task A_file_is_judged_anew_after_each_change()
+    {
+        string file = await WriteAsync("edited", $"public override bool Commits{Sets} => 2 * nodes.Count >= voters.Count;");
+        JsonElement safe = (await JudgeAsync(file, "--runs", "10", "--json", "--report", _folder)).Succeeds().Json;
+        JsonElement far = safe.GetProperty("costs").EnumerateArray().First(static row => row.GetProperty("place").GetString() == "regions");
+        Assert.InRange(far.GetProperty("standard").GetProperty("median").GetDouble(), 80, 82);
+        Assert.InRange(far.GetProperty("variant").GetProperty("median").GetDouble(), 2, 4);
+        Assert.Contains("edited holds", await File.ReadAllTextAsync(safe.GetProperty("files")[0].GetString()!), StringComparison.Ordinal);
+
+        await WriteAsync("edited", $"public override bool Commits{Sets} => nodes.Count > 0;");
+        JsonElement broken = (await JudgeAsync(file, "--json")).EndsWith(1).Json;
+
+        Assert.NotEqual(safe.GetProperty("build").GetString(), broken.GetProperty("build").GetString());
+        Assert.False(broken.GetProperty("safe").GetProperty("holds").GetBoolean());
+        Assert.True(File.Exists(broken.GetProperty("scenario").GetString()));
+    }
+
+    [Fact]
+    public async Task A_variant_without_candidates_is_safe_but_not_live()
+    {
+        string file = await WriteAsync("idle", "public override bool Stands(VariantNode node) => node.Voters.Count != 2;");
+
+        Raft judge = (await JudgeAsync(file, "--runs", "4", "--nodes", "2,3")).EndsWith(1);
+
+        Assert.Matches(@"(?s)Safe\? yes.*Live\? no\s.*idle can get stuck.*raft replay", judge.Out);
+    }
+
+    [Fact]
+    public async Task A_variant_that_changes_nothing_has_no_verdict() => Assert.Contains(
+        "never differed", (await JudgeAsync(await WriteAsync("plain", ""), "--runs", "2")).EndsWith(4).Out, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task The_errors_of_the_compiler_come_as_they_are() => Assert.Matches(
+        @"wrong\.cs\(4,\d+\): error CS0103", (await JudgeAsync(await WriteAsync("wrong", "int One => Two;"))).EndsWith(2).Error);
+
+    [Theory]
+    [Tier(Tier.Long)]
+    [MemberData(nameof(SampleFiles))]
+    public async Task A_sample_has_the_verdict_of_its_readme(string file)
+    {
+        string row = File.ReadLines(Path.Combine(Samples, "README.md")).Single(line => line.Contains($"]({file})", StringComparison.Ordinal));
+
+        (await JudgeAsync(Path.Combine(Samples, file), "--runs", "300")).EndsWith(row.Contains("| holds |", StringComparison.Ordinal) ? 0 : 1);
+    }
+
+    private Task<Raft> JudgeAsync(string file, params string[] words) =>
+        Raft.RunAsync(new RunOptions(null), ["judge", file, "--out", _folder, .. words]);
+
+    private async Task<string> WriteAsync(string name, string members)
+    {
+        string file = Path.Combine(_folder, $"{name}.cs");
+        await File.WriteAllTextAsync(file, $$"""
+            using RaftOrleans.Consensus;
+            public sealed class Mine : RaftVariant
+            {
+                {{members}}
+                public override string Name => "{{name}}";
+            }
+            """);
+        return file;
+    }
+}
