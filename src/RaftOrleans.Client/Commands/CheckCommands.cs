@@ -28,7 +28,7 @@ internal sealed class CheckCommands : ICommandGroup
         yield return scope.Handle(
             new Command(
                 "check",
-                "Check a recorded history: linearizable (exit code 0), not (1), unknown within the time (4). No server is needed")
+                "Check a recorded history: linearizable (exit code 0), not (1), no verdict (4). No server is needed")
             {
                 _file, _timeout, _html,
             },
@@ -77,7 +77,7 @@ internal sealed class CheckCommands : ICommandGroup
         // Neither needs the other, and both only read.
         Task<IReadOnlyList<GuaranteeResult>> guarantees = Task.Run(() => GuaranteeChecker.Check(history), CancellationToken.None);
         long began = run.Time.GetTimestamp();
-        LinearizabilityResult check = LinearizabilityChecker.Check(history, new LinearizabilityOptions
+        LinearizabilityResult check = HistoryReport.Check(history, new LinearizabilityOptions
         {
             OutOfBudget = () => cancellation.IsCancellationRequested || run.Time.GetElapsedTime(began) >= timeout,
         });
@@ -111,7 +111,7 @@ internal sealed class CheckCommands : ICommandGroup
         terminal.Line(verdict);
         terminal.Line($"{Words.Count(history.Operations.Count, "operation")}, {Words.Count(clients, "client")}, {Words.Count(keys, "key")}, "
             + $"{elapsed.TotalSeconds:0.00} s");
-        if (check.Verdict == LinearizabilityVerdict.Unknown)
+        if (check.UnknownKeys.Count > 0)
         {
             string keysLeft = Words.Count(check.UnknownKeys.Count, "key");
             terminal.Line(Terminal.Clean($"no order was found for {keysLeft}, {check.UnknownKeys[0]} among them"));

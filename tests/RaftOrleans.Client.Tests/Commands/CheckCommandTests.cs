@@ -43,6 +43,15 @@ public sealed class CheckCommandTests : IDisposable
         Assert.Contains("  client 0 reads a value of key x that is older than its own write", run.Lines);
     }
 
+    [Theory]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":0,"type":"info"}""")]
+    [InlineData("""{"client":0,"f":"read","key":"x","call":0,"ret":1,"type":"fail"}""")]
+    public async Task A_history_without_an_answer_has_no_verdict(string history)
+    {
+        Assert.Equal("unknown: no operation was answered, so there is no verdict", (await CheckAsync(history)).EndsWith(4).Lines[0]);
+        Assert.Equal("unknown", (await CheckAsync(history, "--json")).EndsWith(4).Json.GetProperty("verdict").GetString());
+    }
+
     [Fact]
     public async Task The_answer_is_one_JSON_document()
     {

@@ -31,6 +31,19 @@ public static class HistoryReport
         _ => "exactly once",
     };
 
+    /// <summary>Any order explains a history without answers, so the checker's yes would say nothing about the system.</summary>
+    internal static LinearizabilityResult Check(OperationHistory history, LinearizabilityOptions options) =>
+        history.Operations.Any(static operation => operation is { Outcome: OperationOutcome.Ok, IsOpen: false })
+            ? LinearizabilityChecker.Check(history, options)
+            : new LinearizabilityResult
+            {
+                Verdict = LinearizabilityVerdict.Unknown,
+                UnknownReason = "no operation was answered, so there is no verdict",
+                Orders = [],
+                UnknownKeys = [],
+                Steps = 0,
+            };
+
     internal static void AddVerdict(HtmlPage page, LinearizabilityResult check)
     {
         switch (check.Verdict)

@@ -190,7 +190,7 @@ public sealed class RunReport
         }
 
         page.Section("What clients saw");
-        LinearizabilityResult check = LinearizabilityChecker.Check(_evidence.History, new LinearizabilityOptions { MaxSteps = MaxCheckSteps });
+        LinearizabilityResult check = HistoryReport.Check(_evidence.History, new LinearizabilityOptions { MaxSteps = MaxCheckSteps });
         HistoryReport.AddVerdict(page, check);
         (string svg, string? leftOut) = HistoryPicture.Draw(_evidence.History.Operations, new HistoryPictureOptions
         {
