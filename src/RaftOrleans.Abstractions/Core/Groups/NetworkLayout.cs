@@ -8,6 +8,9 @@ internal sealed record NetworkLayout(IReadOnlyList<string> Regions, IReadOnlyLis
 {
     public string? RegionOf(NodeId node) => Regions.Count == 0 ? null : Regions[(node.Number - 1) % Regions.Count];
 
+    /// <summary>How many nodes of a group of this size are in a region.</summary>
+    public int CountIn(string region, int nodes) => Enumerable.Range(1, nodes).Count(number => RegionOf(NodeId.Of(number)) == region);
+
     /// <summary>The delay of one direction. If only the way back is given, it counts for both.</summary>
     /// <returns>Null within a region.</returns>
     public TimeSpan? Between(string? from, string? to) => Find(from, to) ?? Find(to, from);

@@ -12,7 +12,7 @@ internal static class FaultModel
             bool isBeyond = fault switch
             {
                 ScenarioFault.DiskLoss => actions.OfType<ScenarioAction.LoseRecords>().Any(),
-                ScenarioFault.Corruption => MayCorruptHalf(actions, group.Nodes),
+                ScenarioFault.Corruption => MayCorruptHalf(actions, group),
                 ScenarioFault.WrongClock => BreaksLeases(actions, group.Options),
                 _ => ScenarioFaults.CoveragesOf(fault) is [FaultCoverage.Beyond],
             };
@@ -22,11 +22,13 @@ internal static class FaultModel
         return model;
     }
 
-    private static bool MayCorruptHalf(ScenarioAction[] actions, int nodes)
+    private static bool MayCorruptHalf(ScenarioAction[] actions, GroupSpecification group)
     {
         IEnumerable<ScenarioAction.Disk> corrupted = actions.OfType<ScenarioAction.Disk>().Where(static disk => disk.DiskFaults.Corrupt);
         string[] words = [.. corrupted.SelectMany(static disk => disk.Node.Words).Distinct()];
-        return 2 * words.Length >= nodes || words.Any(NodeSet.MeansSeveral);
+        string[] regions = [.. corrupted.SelectMany(static disk => disk.Node.Regions).Distinct()];
+        int disks = words.Except(regions).Count() + regions.Sum(region => group.Layout!.CountIn(region, group.Nodes));
+        return 2 * disks >= group.Nodes || words.Any(NodeSet.MeansSeveral);
     }
 
     private static bool BreaksLeases(ScenarioAction[] actions, RaftOptions options)

@@ -9,7 +9,18 @@ internal sealed class NodeWordReader(ScenarioProblems problems)
     /// <summary>The number of nodes so far.</summary>
     public int Count { get; set; }
 
-    public bool IsOne(NodeSet set) => set.Words is [var word] && _names.GetValueOrDefault(word, !NodeSet.MeansSeveral(word));
+    /// <summary>Has the regions of the nodes, or is null.</summary>
+    public NetworkLayout? Layout { get; set; }
+
+    /// <summary>The regions that have nodes so far.</summary>
+    private IEnumerable<string> Regions => Layout?.Regions.Take(Count).Distinct() ?? [];
+
+    public bool IsOne(NodeSet set) => set switch
+    {
+        { Words: [_], Regions: [var region] } => Layout!.CountIn(region, Count) == 1,
+        { Words: [var word] } => _names.GetValueOrDefault(word, !NodeSet.MeansSeveral(word)),
+        _ => false,
+    };
 
     /// <remarks>A name may hide <c>followers</c> and <c>crashed</c>, because released files could use both as names.</remarks>
     public void Name(YamlText text, string path, bool isOne)
@@ -43,17 +54,24 @@ internal sealed class NodeWordReader(ScenarioProblems problems)
     public NodeSet Many(YamlItem item, string path, params string[] otherWords)
     {
         IEnumerable<YamlText> texts = item is YamlList list ? list.Items.Cast<YamlText>() : [(YamlText)item];
-        return new NodeSet([.. texts.SelectMany(text => text.Text.Split(',').Select(word => Read(word.Trim(), text, path, otherWords)))]);
+        string[] words = [.. texts.SelectMany(text => text.Text.Split(',').Select(word => Read(word.Trim(), text, path, otherWords)))];
+        return new NodeSet(words) { Regions = Array.FindAll(words, IsRegion) };
     }
 
     public NodeSet? ManyOrNull(YamlMap map, string key, string path) => map[key] is { } nodes ? Many(nodes, $"{path}.{key}") : null;
 
+    /// <remarks>Every other meaning of a word comes first, because released files could give it to a region too.</remarks>
+    private bool IsRegion(string word) => Regions.Contains(word) && !IsName(word) && NodeSelector.TryParse(word) is null;
+
     private string Read(string word, YamlText at, string path, string[] otherWords)
     {
-        string? known = IsName(word) ? word : ValueText.Word(word, [NodeSet.Others]) ?? NodeSelector.TryParse(word)?.ToString();
+        string? known = IsName(word) || IsRegion(word)
+            ? word
+            : ValueText.Word(word, [NodeSet.Others]) ?? NodeSelector.TryParse(word)?.ToString();
         if (known is null)
         {
-            string[] words = [.. otherWords, $"n1 to n{Count}", .. NodeSet.Parts, "followers", "crashed", NodeSet.Others, .. _names.Keys];
+            string[] words =
+                [.. otherWords, $"n1 to n{Count}", .. NodeSet.Parts, "followers", "crashed", NodeSet.Others, .. _names.Keys, .. Regions];
             problems.Add(at, path, $"is {(at with { Text = word }).Kind}, which names no node; {Spelling.Advice(word, words)}");
         }
         else if (NodeId.TryParse(word, out NodeId node) && node.Number > Count)

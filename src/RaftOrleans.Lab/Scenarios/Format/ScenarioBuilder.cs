@@ -23,7 +23,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
         SetupReader setup = new(root["network"] as YamlMap, root["workload"] as YamlMap, problems);
         group = group with { Network = setup.ReadLinks(), Layout = setup.ReadLayout(), BeginsWithoutPromises = group.Logs is not null };
         group = group.WithVariant(ScenarioVariant.Read(root["group"] as YamlMap, group.Layout, problems));
-        _nodes.Count = group.Nodes;
+        (_nodes.Count, _nodes.Layout) = (group.Nodes, group.Layout);
         string name = root.TextOrNull("name") ?? defaultName;
         string[] parameters = [.. (root[ScenarioParameters.Key] as YamlMap)?.Entries.Select(static entry => entry.Key.Text) ?? []];
         IReadOnlyList<ScenarioStep> steps = BuildSteps((YamlList)root["steps"]!, "steps", isRepeated: false);

@@ -248,7 +248,7 @@ internal static partial class ScenarioGrammar
         new YamlMapField("delay", FaultTime, "The one-way latency.") { Alias = "latency" },
         new YamlMapField("jitter", FaultTime, "Each message takes up to this much longer."),
         new YamlMapField("bandwidth", YamlTextShape.Bandwidth(), "What each node can send in a second, to all others together."),
-        new YamlMapField("regions", Regions, "The region of n1, n2, ...; the list starts again for further nodes."),
+        new YamlMapField("regions", Regions, "The region of n1, n2, ...; the list repeats. In a step, a region stands for its nodes."),
         new YamlMapField(
             "delays",
             new YamlTableShape(Identifier, new YamlTableShape(Identifier, FaultTime, MaxNamed), MaxNamed),

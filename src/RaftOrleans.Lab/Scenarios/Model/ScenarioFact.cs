@@ -269,10 +269,14 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
 
     public static IReadOnlyList<string> Parts { get; } = ["leader", "follower", "random", "all"];
 
-    internal bool IsSeveral => Words.Count > 1 || Words.Any(MeansSeveral);
+    /// <summary>The words that stand for the nodes of a region.</summary>
+    internal IReadOnlyList<string> Regions { get; init; } = [];
 
-    internal string InWords => Prose.List(Words.Select(static word => word switch
+    internal bool IsSeveral => Words.Count > 1 || Words.Any(MeansSeveral) || Regions.Count > 0;
+
+    internal string InWords => Prose.List(Words.Select(word => word switch
     {
+        _ when Regions.Contains(word) => $"the nodes in {word}",
         "all" => "all nodes",
         "leader" or "followers" or Others => $"the {word}",
         "follower" => "a follower",

@@ -1,7 +1,8 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The roles of nodes in a run: turns the words of a scenario into nodes, and nodes into words.</summary>
-internal sealed class ScenarioRoles(Random random)
+/// <param name="layout">Has the regions of the nodes, or is null.</param>
+internal sealed class ScenarioRoles(Random random, NetworkLayout? layout)
 {
     private readonly Dictionary<string, IReadOnlyList<NodeId>> _names = new(StringComparer.Ordinal);
 
@@ -36,8 +37,9 @@ internal sealed class ScenarioRoles(Random random)
         List<NodeId> nodes = [];
         foreach (string word in set.Words)
         {
-            IReadOnlyList<NodeId> found =
-                ResolveWord(word, status, taken, fits ?? (static node => node.Health == NodeHealth.Running), preferred);
+            IReadOnlyList<NodeId> found = set.Regions.Contains(word)
+                ? ResolveRegion(word, status, fits)
+                : ResolveWord(word, status, taken, fits ?? (static node => node.Health == NodeHealth.Running), preferred);
             taken.UnionWith(found);
             nodes.AddRange(found.Where(node => !nodes.Contains(node)));
         }
@@ -84,6 +86,14 @@ internal sealed class ScenarioRoles(Random random)
     public string Via(NodeId? node) => node is { } asked ? $" via {Describe(asked)}" : "";
 
     public string Describe(IReadOnlyList<NodeId> nodes) => nodes.Count == 0 ? "no node" : string.Join(", ", nodes.Select(Describe));
+
+    /// <summary>The nodes of a region that the action fits. If it fits none, all of them: the lab will say why.</summary>
+    private NodeId[] ResolveRegion(string region, GroupStatus status, Func<NodeStatus, bool>? fits)
+    {
+        NodeStatus[] all = [.. status.Nodes.Where(node => layout!.RegionOf(node.Id) == region)];
+        NodeStatus[] fitting = [.. all.Where(node => fits?.Invoke(node) != false)];
+        return Array.ConvertAll(fitting.Length > 0 ? fitting : all, static node => node.Id);
+    }
 
     private IReadOnlyList<NodeId> ResolveWord(
         string word, GroupStatus status, HashSet<NodeId> taken, Func<NodeStatus, bool> fits, NodeHealth? preferred)

@@ -42,7 +42,7 @@ internal sealed class ScenarioRun
         _world = lab;
         Lab = ScenarioRunner.ExactViewOf(lab, scenario, group, _seed) ?? lab;
         Group = Lab.Group(group);
-        Roles = new ScenarioRoles(new SelectorRandom(RandomFor(CastPurpose)));
+        Roles = new ScenarioRoles(new SelectorRandom(RandomFor(CastPurpose)), scenario.Group.Layout);
         Chance = RandomFor(ChancePurpose);
         Members = [.. Enumerable.Range(1, scenario.Group.Nodes).Select(NodeId.Of)];
         Operations = new OperationRecorder(Lab, Group, scenario.Workload?.Size);
