@@ -45,12 +45,23 @@ internal sealed class StudyNotes(StudySummary summary)
             yield return $"{failing} had requests that were refused or timed out; these count as the slowest, and appear as 'unanswered'";
         }
 
-        if (Count(static run => run.NoLeader) is { } unelected)
+        const string endless = "that counts as the longest election, and appears as 'no end'";
+        if (Count(static run => run is { NoLeader: true, LeaderCannotCommit: false }) is { } unelected)
         {
-            yield return $"{unelected} ended without a leader; that counts as the longest election, and appears as 'no end'";
+            yield return $"{unelected} ended without a leader; {endless}";
         }
 
-        if (Count(static run => run.EndsInOutage) is { } cut)
+        if (Count(static run => run is { NoLeader: true, LeaderCannotCommit: true }) is { } unreplaced)
+        {
+            yield return $"{unreplaced} ended before a leader that was cut off had a successor; {endless}";
+        }
+
+        if (Count(static run => run.LeaderCannotCommit) is { } stuck)
+        {
+            yield return $"{stuck} ended with a leader that reached too few nodes to commit, so the outage may be longer than measured";
+        }
+
+        if (Count(static run => run is { EndsInOutage: true, LeaderCannotCommit: false }) is { } cut)
         {
             string advice = First.Steps is [.., { Action: ScenarioAction.Wait }] ? "" : "; end with a wait";
             yield return $"{cut} had no leader at the last step, so the outage may be longer than measured{advice}";

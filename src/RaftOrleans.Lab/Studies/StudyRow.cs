@@ -45,6 +45,7 @@ internal sealed record StudyRow(
             { Measures.NoLeader: true, Held: false } when isSafe => (NoLeader, failure),
             { Held: false } => (Broken, failure),
             { Measures: null } => (Error, "a silo did not report its nodes; it was lost"),
+            { Measures: { NoLeader: true, LeaderCannotCommit: true } } => (NoLeader, "the cut-off leader got no successor in time"),
             { Measures.NoLeader: true } => (NoLeader, "the run ended without a leader"),
             { StallMs: { } stall } => (Stalled, $"the machine stalled for {stall:0} ms"),
             _ => (Held, null),

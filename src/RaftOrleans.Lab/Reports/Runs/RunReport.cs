@@ -140,7 +140,7 @@ public sealed class RunReport
                 "Completed operations per second. Red bands: faults. Green lines: a leader was elected.");
             page.Chart(
                 _charts.Latency(),
-                "Each point is an operation at the time of its call. A pause is an election, or the lack of a majority.");
+                "Each point is an operation at the time of its call. A pause is an election, or the lack of a quorum.");
             page.Chart(_charts.LatencyDistribution());
         }
 

@@ -12,7 +12,11 @@ internal static class MeasureSentences
     /// <param name="isByTime">Whether the requests are weighted by <see cref="RequestSample.ByTime"/>.</param>
     public static IEnumerable<string> Of(RunMeasures run, long allElections, bool isByTime)
     {
-        if (run.NoLeader || run.EndsInOutage)
+        if (run.LeaderCannotCommit)
+        {
+            yield return "the leader reached too few nodes to commit when the measurement ended, so the outage may be longer";
+        }
+        else if (run.NoLeader || run.EndsInOutage)
         {
             yield return "the group had no leader when the measurement ended, so its outage may be longer";
         }

@@ -46,8 +46,11 @@ internal sealed record RunMeasures
     /// <summary>Whether the longest time without a leader had not ended when the run did.</summary>
     public bool NoLeader { get; init; }
 
-    /// <summary>Whether the clients were waiting for a new leader at the last step, so that their outage is cut short.</summary>
+    /// <summary>Whether no leader could commit at the last step, so that the clients' outage is cut short.</summary>
     public bool EndsInOutage { get; init; }
+
+    /// <summary>Whether a leader was in office when the measurement ended, and reached too few nodes to commit.</summary>
+    public bool LeaderCannotCommit { get; init; }
 
     /// <summary>Whether the election of <see cref="ElectionMs"/> was won before any node timed out twice.</summary>
     public bool FirstRound { get; init; }

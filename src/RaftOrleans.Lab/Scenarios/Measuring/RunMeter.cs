@@ -41,11 +41,13 @@ internal sealed class RunMeter(ScenarioRun run)
     /// <summary>A leader that is cut off does not know it yet, so its own steps cannot show that moment.</summary>
     public void NoteFaults(FaultState state)
     {
-        int[] slow = CutOff(run.Scenario.Group.Options.ElectionTimeoutMin);
-        Add(_reaches, new Reach(state.Time, CutOff(TimeSpan.MaxValue)) { DiskStall = state.MajorityStall, CutOffOrSlow = slow });
-
-        int[] CutOff(TimeSpan tooSlow) =>
-            [.. state.Status.Nodes.Where(node => !state.ReachesMajority(node, tooSlow)).Select(static node => node.Id.Number)];
+        TimeSpan tooSlow = run.Scenario.Group.Options.ElectionTimeoutMin;
+        NodeStatus[] blocked = [.. state.Status.Nodes.Where(node => !state.CanCommit(node, tooSlow))];
+        Add(_reaches, new Reach(state.Time, [.. blocked.Select(node => (node.Id.Number, state.StandingOf(node)))])
+        {
+            DiskStall = state.MajorityStall,
+            Blocked = [.. blocked.Select(static node => node.Id.Number)],
+        });
     }
 
     /// <summary>Records a request that ends now.</summary>
@@ -69,13 +71,14 @@ internal sealed class RunMeter(ScenarioRun run)
         TimeSpan end = endsWithSteps ? lastStep : run.Begin + result.Duration;
         TraceStep[] steps = [.. observed.SelectMany(static process => process.Steps).OrderBy(static step => step.Time)];
         LeaderHistory leaders = LeadersUntil(end);
-        bool hasNoLeader = leaders.FirstElection is null || end - leaders.LostAt >= (leaders.Longest ?? TimeSpan.Zero);
+        bool hasNoLeader = leaders.HasEndlessElection(end);
         RunMeasures measures = new()
         {
             ElectionMs = hasNoLeader ? null : leaders.Longest?.TotalMilliseconds,
             Elections = leaders.Elections,
             Messages = _messages ?? observed.Sum(static process => process.Messages!.Value),
             NoLeader = hasNoLeader,
+            LeaderCannotCommit = leaders.CannotCommit,
             FirstRound = !hasNoLeader && leaders.IsFirstRound,
         };
 
@@ -89,10 +92,12 @@ internal sealed class RunMeter(ScenarioRun run)
         else if (lastStep > start)
         {
             GroupOutage outage = _recorder?.Outage ?? GroupOutage.Of(steps);
+            LeaderHistory last = LeadersUntil(lastStep);
             measures = WithClients(measures, workload, start, lastStep) with
             {
                 OutageMs = outage.Longest([.. Blocked(steps, end)], start, lastStep).TotalMilliseconds,
-                EndsInOutage = LeadersUntil(lastStep).LostAt is not null,
+                EndsInOutage = last.LostAt is not null || last.CannotCommit,
+                LeaderCannotCommit = last.CannotCommit,
             };
         }
 
@@ -148,7 +153,7 @@ internal sealed class RunMeter(ScenarioRun run)
 
     private IEnumerable<Interruption> Blocked(TraceStep[] steps, TimeSpan end)
     {
-        LeaderHistory leaders = new(steps, _reaches.Select(static reach => reach with { CutOff = reach.CutOffOrSlow }), TimeSpan.MinValue);
+        LeaderHistory leaders = new(steps, _reaches, TimeSpan.MinValue, static (reach, node) => reach.Blocked.Contains(node));
         IEnumerable<TimeSpan> nextChanges = _reaches.Skip(1).Select(static reach => reach.Time).Append(end);
         Interruption[] all =
         [

@@ -27,17 +27,41 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
 
     public LinkStatus Link(NodeId from, NodeId to) => Table[from, to] with { From = from, To = to };
 
-    /// <summary>Whether a node runs and can exchange messages with a majority of its voters.</summary>
+    /// <summary>Whether a node runs and can exchange messages with enough of its voters to commit.</summary>
     /// <param name="tooSlow">A process that takes this long for each input counts as not running.</param>
-    public bool ReachesMajority(NodeStatus node, TimeSpan tooSlow)
-    {
-        NodeId[] voters = [.. node.Membership?.Voters ?? []];
-        IEnumerable<NodeId> reached = status.Nodes.Where(other => Runs(other) && Table.Replicates(node.Id, other.Id))
-            .Select(static other => other.Id);
-        return Runs(node) && Commit(voters, reached);
+    public bool CanCommit(NodeStatus node, TimeSpan tooSlow) =>
+        Runs(node, tooSlow) && Commit([.. node.Membership?.Voters ?? []], Reached(node, tooSlow));
 
-        bool Runs(NodeStatus one) => one.Health == NodeHealth.Running && one.StepTime < tooSlow;
+    /// <summary>What the faults mean for a node, if it leads.</summary>
+    public LeaderStanding StandingOf(NodeStatus node)
+    {
+        if (node.Health != NodeHealth.Running)
+        {
+            return LeaderStanding.Stopped;
+        }
+
+        if (CanCommit(node, TimeSpan.MaxValue))
+        {
+            return LeaderStanding.Commits;
+        }
+
+        JudgedQuorums quorums = JudgedQuorums.Of(status.Variant);
+        Membership voters = Membership.Of(node.Membership?.Voters ?? []);
+        if (quorums.MeetElections(voters, Reached(node, TimeSpan.MaxValue).ToHashSet(), IsAmong))
+        {
+            return LeaderStanding.OnlyLeads;
+        }
+
+        HashSet<NodeId> others = [.. GroupMembers.RunningVoters(status).Select(static one => one.Id).Where(id => id != node.Id)];
+        return quorums.Elect(voters, others, IsAmong) ? LeaderStanding.CutOff : LeaderStanding.Deserted;
+
+        static bool IsAmong(NodeId voter, HashSet<NodeId> nodes) => nodes.Contains(voter);
     }
+
+    private static bool Runs(NodeStatus node, TimeSpan tooSlow) => node.Health == NodeHealth.Running && node.StepTime < tooSlow;
+
+    private IEnumerable<NodeId> Reached(NodeStatus node, TimeSpan tooSlow) =>
+        status.Nodes.Where(other => Runs(other, tooSlow) && Table.Replicates(node.Id, other.Id)).Select(static other => other.Id);
 
     private bool Commit(NodeId[] voters, IEnumerable<NodeId> nodes) =>
         Quorum.ToCommit(Membership.Of(voters), status.Variant).IsMetBy(nodes);
