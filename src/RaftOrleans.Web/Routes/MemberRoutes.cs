@@ -5,6 +5,9 @@ namespace RaftOrleans.Web;
 
 internal static class MemberRoutes
 {
+    /// <summary>A node with a large state needs longer to catch up, and the answer then says that it is still joining.</summary>
+    private static readonly TimeSpan PromotionWait = TimeSpan.FromSeconds(2);
+
     /// <summary>The share of a request's time for catching up; the rest is for the steps before and the answer.</summary>
     private const double PartForCatchingUp = 0.8;
 
@@ -47,6 +50,7 @@ internal static class MemberRoutes
 
         string? gap = Effects.OfMembers(change, status, await call.NetworkAsync());
         long index = await call.Group.ChangeMembershipAsync(change, call.Within, call.Ended);
+        gap ??= await AwaitPromotionAsync(call, new Promotion(change, status));
         return Done($"the membership changes with entry {index}".But(gap), named);
 
         // A named node need not exist: a member that has lost its disk does not.
@@ -56,6 +60,35 @@ internal static class MemberRoutes
             NodeId[] byName = [.. selectors.Where(static one => one.IsNamed).Select(one => MemberOf(status, one.Node))];
             NodeSelector[] roles = [.. selectors.Where(static one => !one.IsNamed)];
             return [.. byName, .. roles.Resolve(status, call.Random, node => !byName.Contains(node.Id))];
+        }
+    }
+
+    /// <summary>Waits briefly, so that the next command of a script meets the same voters in both worlds.</summary>
+    /// <returns>Which nodes do not vote yet, or null.</returns>
+    private static async Task<string?> AwaitPromotionAsync(ApiCall call, Promotion promotion)
+    {
+        if (promotion.IsEmpty)
+        {
+            return null;
+        }
+
+        string? pending = "a new voter votes only after it has caught up";
+        try
+        {
+            await call.Lab.WaitUntilAsync(HasEndedAsync, call.Longest < PromotionWait ? call.Longest : PromotionWait, call.Ended);
+        }
+        catch (Exception failure) when (failure is LabException || (failure is OperationCanceledException && call.IsTimedOut))
+        {
+            // The change is committed, so the request must not fail.
+        }
+
+        return pending;
+
+        async Task<bool> HasEndedAsync()
+        {
+            GroupStatus status = await call.Group.GetStatusAsync(call.Ended);
+            pending = promotion.Pending(status);
+            return pending is null || status.IsHeld;
         }
     }
 

@@ -28,7 +28,7 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
         Add("remove member", removed);
         string how = (members.IsAtOnce ? " at once" : "") + (members.IsJoint ? " through a joint membership" : "");
         string what = Prose.List(words) + how;
-        return new BegunCall(what, via, ChangeAsync(change, what, members.Call, status, via));
+        return new BegunCall(what, via, ChangeAsync(change, what, members, status, via));
 
         void Add(string verb, IReadOnlyList<NodeId> nodes)
         {
@@ -40,11 +40,37 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
     }
 
     private async Task<StepReport> ChangeAsync(
-        MembershipChange change, string what, ScenarioAction.ChangeCall call, GroupStatus status, NodeId? via)
+        MembershipChange change, string what, ScenarioAction.Members step, GroupStatus status, NodeId? via)
     {
+        TimeSpan deadline = run.Lab.Now + step.Call.Timeout;
         string? gap = Effects.OfMembers(change, status, await run.Group.GetNetworkAsync(run.Cancellation));
-        StepReport report = await AskAsync(new MembershipRequest(change), what, call, via);
+        StepReport report = await AskAsync(new MembershipRequest(change), what, step.Call, via);
         GroupStatus after = await run.Group.GetStatusAsync(run.Cancellation);
+        if (report.Outcome is StepOutcome.Changed)
+        {
+            Promotion promotion = new(change, status);
+
+            // An open call and a run by hand leave the promotion to the following steps.
+            bool waits = gap is null && step.OpenAs is null && !run.Scenario.IsByHand;
+            if (waits && !promotion.IsDone(after) && deadline - run.Lab.Now is { Ticks: > 0 } left)
+            {
+                await run.UntilAsync(
+                    new ScenarioFact.Voters(step.Voters!),
+                    async () => promotion.IsDone(after = await run.Group.GetStatusAsync(run.Cancellation)),
+                    left);
+            }
+
+            if (promotion.Pending(after) is { } pending)
+            {
+                report = report with { Finding = report.Finding with { Words = $"{report.Finding.Words} ({pending})" }, Outcome = null };
+                gap ??= waits ? "a new voter must catch up first; raise this step's 'timeout' to wait for that" : null;
+            }
+
+            // Other members can give the leader a quorum that a fault had taken.
+            NetworkStatus network = await run.Group.GetNetworkAsync(run.Cancellation);
+            run.Meter.NoteFaults(new FaultState(run.Lab.Now, after, network));
+        }
+
         Membership now = GroupMembers.Of(after.Nodes);
         IEnumerable<NodeId> staying = now.Voters.Concat(now.Learners).Concat(now.Joining).Intersect(after.Nodes.Select(node => node.Id));
         run.Members = [.. staying.Select(static node => node.WithoutIncarnation()).Order()];

@@ -137,19 +137,7 @@ internal sealed class ScenarioRun
             return finding;
         }
 
-        if (Lab is SimulatedLab simulated && fact.IsSeen)
-        {
-            await simulated.WatchUntilAsync(CheckAsync, new FactInputs(this, simulated, fact).HaveChanged, within, Cancellation);
-        }
-        else if (Lab is ExactLab exact && fact.IsSeen)
-        {
-            await exact.WatchUntilAsync(CheckAsync, within);
-        }
-        else
-        {
-            await Lab.WaitUntilAsync(CheckAsync, within, Cancellation);
-        }
-
+        await this.UntilAsync(fact, CheckAsync, within);
         return finding;
 
         async Task<bool> CheckAsync()
