@@ -109,7 +109,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
         if (watch is not null && options.RecordsAll)
         {
             // The silos are read at different moments after the run, so one may have the arrival of a message whose departure another lacks.
-            IEnumerable<TraceStep> steps = TraceMerger.Merge(observed).Select(step => step with { Time = step.Time - result.Began });
+            IEnumerable<TraceStep> steps = TraceMerger.Merge(observed).Select(step => step with { Time = step.Time.Since(result.Began) });
             result = result with { Trace = [.. steps.TakeWhile(step => step.Time <= result.Duration || step.Message is not { Id: null })] };
         }
 

@@ -106,7 +106,7 @@ internal sealed class ScenarioRun
     public DeterministicRandom RandomFor(ulong purpose, long key = 0) => new(DeterministicRandom.Derive((ulong)_seed, purpose, (ulong)key));
 
     /// <summary>A time of the world as time since the beginning.</summary>
-    public string Describe(TimeSpan time) => ScenarioDuration.Format(time - Begin);
+    public string Describe(TimeSpan time) => ScenarioDuration.Format(time.Since(Begin));
 
     /// <summary>The time between two moments of the world, without the waits for the user.</summary>
     public TimeSpan Between(TimeSpan from, TimeSpan to) => to - from - TimeSpan.FromTicks(
@@ -366,7 +366,7 @@ internal sealed class ScenarioRun
             Seed = _seed,
             Held = stopped is null && _expectations.TrueForAll(expectation => expectation.Verdict == ScenarioVerdict.Held),
             Stopped = stopped,
-            Violation = Events.FirstViolation is { } first ? new ScenarioViolation(first.Name, first.Time - Begin, first.Details) : null,
+            Violation = Events.FirstViolation is { } first ? new(first.Name, first.Time.Since(Begin), first.Details) : null,
             Duration = duration,
             EventHash = await EventHashAsync(),
             Expectations = _expectations,
@@ -379,7 +379,7 @@ internal sealed class ScenarioRun
             Elections = Events.Elections,
             History = new OperationHistory(RunHistory.WithInitialWrites(this, operations)),
             Began = Begin,
-            Trace = _options.RecordsAll ? [.. observed.Steps.Select(step => step with { Time = step.Time - Begin })] : [],
+            Trace = _options.RecordsAll ? [.. observed.Steps.Select(step => step with { Time = step.Time.Since(Begin) })] : [],
             Points = recorder.Points,
             Names = Roles.Names,
             Exact = Lab is ExactLab,
