@@ -129,7 +129,7 @@ internal static class Refusals
         RequestFailure.Unknown => "read the state with `raft get <key>` or `raft ask` to find out",
         RequestFailure.SessionExpired when problem.Code == FailureCode.IdExpired => "check with `raft get <key>`",
         RequestFailure.SessionExpired => "the command for that is `raft session open`",
-        RequestFailure.TimedOut => "a majority may be missing; check the group with `raft status`",
+        RequestFailure.TimedOut => "a quorum may be missing; check the group with `raft status`",
         RequestFailure.Unauthorized => "give the host's token with --token or the environment variable RAFT_TOKEN",
         _ => null,
     };

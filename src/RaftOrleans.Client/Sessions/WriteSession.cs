@@ -67,11 +67,14 @@ internal sealed class WriteSession(TimeSpan lifetime, TimeProvider time, Action<
         }
     }
 
-    private static RequestException TimedOut(string what, RequestException? failure = null) => new(
-        RequestFailure.TimedOut,
-        $"{what}, so nothing was written",
-        "a majority may be missing; check the group with `raft status`",
-        failure);
+    private static RequestException TimedOut(string what, RequestException? failure = null)
+    {
+        Diagnostic message = new($"{what}, so nothing was written", failure?.Diagnostic?.Cause);
+        return new(RequestFailure.TimedOut, $"{message}", "a quorum may be missing; check the group with `raft status`", failure)
+        {
+            Diagnostic = message,
+        };
+    }
 
     private async Task OpenAsync(RaftConnection connection, Deadline deadline, CancellationToken cancellation)
     {

@@ -97,6 +97,11 @@ public static class ClusterTexts
             // Without another majority the hint must not propose a crash.
             IEnumerable<NodeId> others = GroupMembers.RunningVoters(status).Select(static node => node.Id).Where(node => node != status.Leader);
             string leads = $"{status.Leader} leads in term {status.Node(status.Leader).Term}.";
+            if (status.Variant is not null && QuorumLack.ForCalls(status) is { } lack)
+            {
+                return $"{leads} {Words.Sentence(lack)}.";
+            }
+
             return isSlow ? $"{status.Leader} leads."
                 : !isInviting ? leads
                 : Quorum.ToElect(GroupMembers.Of(status.Nodes), status.Variant).IsMetBy(others) ? $"{leads} Crash it and watch."
@@ -104,7 +109,8 @@ public static class ClusterTexts
         }
 
         NodeId[] candidates = [.. GroupMembers.RunningVoters(status).Where(static node => node.Role == Role.Candidate).Select(static node => node.Id).Order()];
-        return GroupMembers.WhyNoMajority(status) is { } why ? $"{Words.Sentence(why)}, so no leader can be elected."
+        string result = status.Variant is null ? ", so no leader can be elected" : "";
+        return GroupMembers.WhyNoMajority(status) is { } why ? $"{Words.Sentence(why)}{result}."
             : candidates.Length > 0 ? $"{Words.List(candidates)} {(candidates.Length == 1 ? "asks" : "ask")} for votes."
             : isSlow ? "There is no leader, and time is slowed down. Whose timer runs out first?"
             : "There is no leader. Whose timer runs out first?";

@@ -40,7 +40,7 @@ public static class KeysTexts
     public const string Ask = "Ask";
     public const string Words = "Command or query";
     public const string WordsHint = "This state machine accepts these commands:";
-    public const string Unknown = "no answer in time, but it may have been applied";
+    public const string Unknown = "no answer, but it may have been applied";
     public const string NoAnswer = "no answer in time";
     public const string NoWords = "This state machine has no text commands.";
 

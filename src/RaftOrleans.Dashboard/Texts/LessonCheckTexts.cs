@@ -23,7 +23,7 @@ internal static class LessonCheckTexts
     private static string Of(ScenarioAction action, StepOutcome outcome) => outcome switch
     {
         StepOutcome.Written(var index) => $"The client is told that its write was applied as entry {index}.",
-        StepOutcome.WriteTimedOut => "The client gets no answer in time. It cannot know whether its write was applied.",
+        StepOutcome.WriteUnanswered => "The client gets no answer. It cannot know whether its write was applied.",
         StepOutcome.ReadTimedOut => "The read times out, so the client gets no value.",
         StepOutcome.Changed => action is ScenarioAction.Transfer ? "Leadership has been transferred." : "The new membership is in force.",
         StepOutcome.Leads(var node, var term) => $"{node} leads in term {term}.",

@@ -49,7 +49,7 @@ public static class TimeTexts
     public static string What(PendingStep step, NodeStatus? node) => step.Kind switch
     {
         "message" => $"{Message(step)}{(step.IsLost ? " (will be lost)" : "")}",
-        "timer" when node?.Role == Role.Leader => $"{step.Node} sends its next heartbeat, or checks whether it still has a majority",
+        "timer" when node?.Role == Role.Leader => $"{step.Node} sends its next heartbeat, or checks whether enough nodes still answer",
         "timer" => $"{step.Node} times out waiting for a leader and starts an election",
         "disk_sync" => $"{step.Node}'s disk finishes a write",
         _ => "a client, a fault, or the end of a disk's stall",

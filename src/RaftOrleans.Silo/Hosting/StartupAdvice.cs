@@ -13,7 +13,7 @@ internal static class StartupAdvice
     {
         if (GroupMembers.WhyNoMajority(status) is not { } reason)
         {
-            return "a majority runs; are the election timeouts long enough, and do the silos reach each other?";
+            return $"a {QuorumLack.Noun(status.Variant)} runs; are the election timeouts long enough, and do the silos reach each other?";
         }
 
         Membership members = GroupMembers.Of(status.Nodes);

@@ -251,7 +251,7 @@ internal sealed class LeaderChecks
         {
             _node.Report(
                 "commit",
-                $"a majority of {Log.Membership} has entry {index} of term {Term}",
+                $"a {_node.Quorums.Noun} of {Log.Membership} has entry {index} of term {Term}",
                 $"{_node.Id} commits only {_node.After.Commit}");
         }
     }
@@ -328,7 +328,7 @@ internal sealed class LeaderChecks
         {
             _node.Report(
                 "check quorum",
-                $"no majority of {Log.Membership} has answered {_node.Id} for {InWords(_node.Now - limit)}",
+                $"no {_node.Quorums.Noun} of {Log.Membership} has answered {_node.Id} for {InWords(_node.Now - limit)}",
                 "it still leads");
         }
 
@@ -348,7 +348,7 @@ internal sealed class LeaderChecks
         bool isHeard = HasHeardMajority(_node.Now - Options.ElectionTimeoutMax);
         if (!isRemoved && (isHeard || !Options.CheckQuorum))
         {
-            _node.Report("check quorum", $"{_node.Id} has a majority and a working disk", $"it steps down in term {Term}");
+            _node.Report("check quorum", $"{_node.Id} has a {_node.Quorums.Noun} and a working disk", $"it steps down in term {Term}");
         }
     }
 }

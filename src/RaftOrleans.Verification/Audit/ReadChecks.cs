@@ -135,7 +135,7 @@ internal sealed class ReadChecks(AuditedNode node)
         if (arrival.Leadership is { } leader && arrival.Node.Log.Configured == leader.Log.Configured && !leader.IsConfirmed(arrival.Round))
         {
             string since = arrival.IsLease ? "within its lease" : "after a read began";
-            node.Report("read round", $"no majority has acknowledged a message that {node.Id} sent {since}", deed);
+            node.Report("read round", $"no {node.Quorums.Noun} has acknowledged a message that {node.Id} sent {since}", deed);
         }
     }
 

@@ -121,8 +121,9 @@ internal sealed class VoterChecks
             : before.Role == Role.Follower && !before.Leader.IsNone && age < Options.ElectionTimeoutMin);
         if (mustIgnore && (before.Term, before.VotedFor) != (after.Term, after.VotedFor))
         {
-            string heard =
-                before.Role == Role.Leader ? "leads and has just heard a majority" : $"heard its leader {InWords(age!.Value)} ago";
+            string heard = before.Role == Role.Leader
+                ? $"leads and has just heard a {_node.Quorums.Noun}"
+                : $"heard its leader {InWords(age!.Value)} ago";
             _node.Report("stickiness", $"{_node.Id} {heard}", $"it follows {request}");
         }
 

@@ -66,6 +66,9 @@ internal sealed class ApiCall : IDisposable
     public bool IsTimedOut =>
         _ended is { IsCancellationRequested: true } && !Services.Stopping.IsCancellationRequested && !Http.RequestAborted.IsCancellationRequested;
 
+    /// <summary>The node that was asked and has not answered, or none.</summary>
+    public NodeId SilentNode { get; set; }
+
     /// <summary>Whether a failure may come from a wait. Only those are worth a look at the group.</summary>
     public bool HasWaited => Services.Time.GetElapsedTime(_start) >= (Within < Grace ? Within.Value : Grace) / 4;
 
@@ -133,6 +136,33 @@ internal sealed class ApiCall : IDisposable
         catch (Exception failure) when (failure is LabException or TimeoutException or OperationCanceledException)
         {
             return null;
+        }
+    }
+
+    /// <summary>Adds to a call without an answer the crash of its node, or the quorum of a variant that is missing.</summary>
+    public async Task<Diagnostic> ExplainAsync(Diagnostic failure)
+    {
+        if (SilentNode.IsNone && !QuorumLack.KnowsVariants)
+        {
+            return failure;
+        }
+
+        try
+        {
+            return await FindAsync().WaitAsync(Grace / 4, Services.Time, Http.RequestAborted);
+        }
+        catch (Exception unknown) when (unknown is LabException or TimeoutException or OperationCanceledException)
+        {
+            return failure;
+        }
+
+        async Task<Diagnostic> FindAsync()
+        {
+            GroupStatus status = await Group.GetStatusAsync(Http.RequestAborted);
+            Diagnostic told = Diagnoses.WithCrash(failure, SilentNode, status);
+            return told != failure || status.Variant is null
+                ? told
+                : failure with { Cause = QuorumLack.ForCalls(status, (await Group.GetNetworkAsync(Http.RequestAborted)).Replicates) };
         }
     }
 

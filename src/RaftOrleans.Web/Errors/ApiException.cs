@@ -33,8 +33,9 @@ internal sealed class ApiException(int status, string detail, string? field = nu
     public static ApiException Unavailable(Diagnostic diagnostic) =>
         new(StatusCodes.Status503ServiceUnavailable, diagnostic) { IsTransient = true };
 
-    public ApiException WithCause(string cause) =>
-        new(Status, Diagnostic.Of(this) with { Cause = cause }, Field) { IsTransient = IsTransient, Members = Members };
+    public ApiException WithCause(string cause) => With(Diagnostic.Of(this) with { Cause = cause });
+
+    public ApiException With(Diagnostic words) => new(Status, words, Field) { IsTransient = IsTransient, Members = Members };
 
     public ApiException With(string member, object? value) =>
         new(Status, Message, Field)

@@ -6,7 +6,7 @@ namespace RaftOrleans.Web;
 /// <param name="Nodes">How many nodes it has.</param>
 /// <param name="Alive">How many of them run.</param>
 /// <param name="StateMachine">What it replicates.</param>
-/// <param name="Trouble">Why it can have no leader, or null.</param>
+/// <param name="Trouble">Which quorum it lacks: to elect a leader, or with a variant also to commit or to read; or null.</param>
 /// <param name="Faults">All faults in force in the group, a line each.</param>
 internal sealed record GroupRow(
     string Name, int Nodes, int Alive, [property: Numbered] string? Leader, string StateMachine, string? Trouble, IReadOnlyList<string>? Faults = null)
@@ -17,7 +17,7 @@ internal sealed record GroupRow(
         status.Nodes.Count(node => node.Health == NodeHealth.Running),
         Names.NodeOrNull(status.Leader, status.NumberedNodes),
         status.StateMachine,
-        GroupMembers.WhyNoMajority(status) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null,
+        QuorumLack.Of(status, network.Replicates) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null,
         [.. FaultsInForce.Of(status, network).Select(fault => Names.InSentence(fault, status.NumberedNodes))]);
 }
 
@@ -53,7 +53,7 @@ internal sealed record GroupRequest(
 /// <param name="ClusterSize">How many nodes it has, members or not.</param>
 /// <param name="Nodes">Every node, in order.</param>
 /// <param name="Timestamp">When, in seconds of the world's time.</param>
-/// <param name="Trouble">Why it can have no leader, or null.</param>
+/// <param name="Trouble">Which quorum it lacks: to elect a leader, or with a variant also to commit or to read; or null.</param>
 /// <param name="Faults">All faults in force in the group, a line each.</param>
 /// <param name="NetworkFaults">Those of them that no row of a node shows: a hold, sides and links.</param>
 /// <param name="Variant">The variant of Raft that its nodes run; absent for standard Raft.</param>
@@ -82,7 +82,7 @@ internal sealed record GroupStatusAnswer(
             [.. status.Nodes.Select(node => NodeRow.From(node, members, status.Time))],
             Names.NodeOrNull(status.Leader),
             status.Time.TotalSeconds,
-            GroupMembers.WhyNoMajority(status),
+            QuorumLack.Of(status, network.Replicates),
             FaultsInForce.Of(status, network),
             [.. FaultsInForce.OfGroup(status, network)],
             status.Variant);

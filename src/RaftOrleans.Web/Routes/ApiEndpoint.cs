@@ -55,6 +55,14 @@ internal sealed class ApiEndpoint(ApiHandler handler)
 
             throw failure.WithCause($"{cause}; {why}");
         }
+        catch (ApiException failure) when (failure.Diagnostic is { } words && Diagnoses.IsUnanswered(words))
+        {
+            throw failure.With(await call.ExplainAsync(words));
+        }
+        catch (LabException failure) when (failure.Diagnostic is { } words && Diagnoses.IsUnanswered(words))
+        {
+            throw new LabException(failure.Reason, await call.ExplainAsync(words), failure);
+        }
 
         await answer.ExecuteAsync(context);
     }

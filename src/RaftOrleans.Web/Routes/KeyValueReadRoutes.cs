@@ -33,9 +33,16 @@ internal static class KeyValueReadRoutes
     /// <summary>Rejects every answer but that of a read that was answered.</summary>
     /// <param name="via">The node that was asked, or null for the leader.</param>
     /// <exception cref="ApiException">It was not answered; the client may always try again.</exception>
-    public static ReadAnswer Answered(ApiCall call, ReadAnswer answer, NodeId? via) => answer.Outcome == ReadOutcome.Answered
-        ? answer
-        : throw ApiException.Unavailable(WhyUnanswered(call, answer, via)).With("leader", Names.NodeOrNull(answer.Leader));
+    public static ReadAnswer Answered(ApiCall call, ReadAnswer answer, NodeId? via)
+    {
+        if (answer.Outcome == ReadOutcome.Answered)
+        {
+            return answer;
+        }
+
+        call.SilentNode = via ?? NodeId.None;
+        throw ApiException.Unavailable(WhyUnanswered(call, answer, via)).With("leader", Names.NodeOrNull(answer.Leader));
+    }
 
     private static Diagnostic WhyUnanswered(ApiCall call, ReadAnswer answer, NodeId? via) =>
         answer.Outcome == ReadOutcome.TimedOut && via is { } node && Consistency(call).Consistency == ReadConsistency.Stale

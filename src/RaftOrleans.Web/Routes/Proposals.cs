@@ -44,6 +44,7 @@ internal static class Proposals
             return;
         }
 
+        call.SilentNode = how.Via ?? answer.Leader;
         Diagnostic words = Diagnoses.Of(answer, call.GroupName, how);
         ApiException failure = answer.Outcome switch
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Web.Tests;
 
@@ -20,6 +21,22 @@ public sealed class TimeoutTests : ApiTest
 
         // Forcing a leader takes up to four turns.
         Assert.Equal(path.EndsWith("force", StringComparison.Ordinal) ? 3 : 12, Lab.Default.Within?.TotalSeconds);
+    }
+
+    [Theory]
+    [InlineData(NodeHealth.Crashed, "n1 crashed before it answered, so the command may have been applied")]
+    [InlineData(NodeHealth.Running, "the command got no answer, and may have been applied")]
+    public async Task A_write_that_ends_by_a_crash_is_not_told_as_a_timeout(NodeHealth health, string detail)
+    {
+        Lab.Default.OnPropose = _ =>
+        {
+            Lab.Default.Change(1, node => node with { Health = health });
+            return Task.FromResult(ProposalAnswer.Unknown(NodeId.Of(1)));
+        };
+
+        JsonElement problem = await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""", HttpStatusCode.GatewayTimeout);
+
+        Assert.StartsWith(detail, problem.Detail(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -244,7 +244,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
             GroupStatus status = await asking.WaitAsync(ExplainWithin, Time);
             return GroupTrouble.Explain(status, _lastFailure is { } failure
                 ? $"and calls to it fail: {failure}"
-                : "and is overloaded, has a slow disk, or cannot be reached from here or by a majority");
+                : $"and is overloaded, has a slow disk, or cannot be reached from here or by a {QuorumLack.Noun(status.Variant)}");
         }
         catch (Exception failure)
         {

@@ -25,7 +25,7 @@ internal static class GroupTrouble
             .All(static node => node is { Id.Incarnation: > 0, Membership.IsEmpty: true });
 
     /// <summary>A node that has not answered may run all the same.</summary>
-    private static string? WhyNoMajority(GroupStatus status) => GroupMembers.WhyNoMajority(status) is not { } why ? null
+    private static string? WhyNoMajority(GroupStatus status) => QuorumLack.ForCalls(status) is not { } why ? null
         : status.Nodes.Where(static node => node.Health == NodeHealth.Unreachable).Select(static node => node.Id).ToList() is [_, ..] silent
             ? $"{why}, as far as this process can tell without an answer from {string.Join(", ", silent)}"
             : why;

@@ -5,7 +5,11 @@ namespace RaftOrleans.Lab;
 
 /// <summary>The faults of a group's network.</summary>
 /// <param name="Links">Every directed link that is cut, clogged or has faults, in order of its ends; the others are well.</param>
-public sealed record NetworkStatus(IReadOnlyList<LinkStatus> Links);
+public sealed record NetworkStatus(IReadOnlyList<LinkStatus> Links)
+{
+    /// <summary>Whether entries reach a follower, and its answers the leader.</summary>
+    internal bool Replicates(NodeId leader, NodeId follower) => new LinkTable([leader, follower], Links).Replicates(leader, follower);
+}
 
 /// <summary>One direction of a link.</summary>
 /// <param name="IsCut">Whether nothing passes.</param>

@@ -118,7 +118,8 @@ internal sealed class CallRunner(ScenarioRun run)
         string what = $"{Describe(write)}{place}{run.Roles.Via(via)}";
         string wanted = string.Join(" or ", write.Outcomes.Select(InWords));
         bool holds = write.Outcomes.Contains(result.Outcome);
-        string words = Outcome(result.Words);
+        (Diagnostic answer, string? lack) = await ExplainAsync(write, result.Words, via ?? result.Answer?.Answer.Leader);
+        string words = Outcome(answer);
         if (write.Swapped is { } swapped && result.Outcome == WriteOutcome.Applied)
         {
             bool found = result.Answer!.IsDone;
@@ -130,10 +131,11 @@ internal sealed class CallRunner(ScenarioRun run)
         return new StepReport(what, $"'{what}' is {wanted}", new Finding(holds, words))
         {
             Deed = $"a client asks {run.Roles.Asked(via)} to {Describe(write)}{place}",
+            Hint = holds ? null : lack,
             Outcome = result.Answer?.Answer switch
             {
                 { Outcome: ProposalOutcome.Applied, Index: var index } => new StepOutcome.Written(index),
-                { Outcome: ProposalOutcome.Unknown, Reason: null } => new StepOutcome.WriteTimedOut(),
+                { Outcome: ProposalOutcome.Unknown, Reason: null } => new StepOutcome.WriteUnanswered(),
                 _ => null,
             },
         };
@@ -152,12 +154,31 @@ internal sealed class CallRunner(ScenarioRun run)
             ReadWish.Stale => ("is answered with a stale state", IsStale(result.Answered)),
             _ => ("is answered", result.Answered is not null),
         };
-        string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
+        (Diagnostic answer, string? lack) = await ExplainAsync(read, result.Words, via);
+        string found = result.Json is null ? Outcome(answer) : $"the client reads {result.Json}";
         return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found))
         {
             Deed = $"a client asks {run.Roles.Asked(via)} to read '{read.Key}'{how}",
-            Outcome = result.Words.Code == FailureCode.ReadTimedOut ? new StepOutcome.ReadTimedOut() : null,
+            Hint = holds ? null : lack,
+            Outcome = answer == result.Words && answer.Code == FailureCode.ReadTimedOut ? new StepOutcome.ReadTimedOut() : null,
         };
+    }
+
+    /// <summary>Looks at the group as soon as a call has ended without an answer, because a crashed node may restart.</summary>
+    /// <returns>The words of the answer, and the quorum of a variant that is missing.</returns>
+    private async Task<(Diagnostic Answer, string? Lack)> ExplainAsync(ScenarioAction call, Diagnostic answer, NodeId? asked)
+    {
+        bool isNeverTold = call is { OpenAs: "" } or ScenarioAction.Write { IsInBackground: true, OpenAs: null };
+        if (isNeverTold || !Diagnoses.IsUnanswered(answer))
+        {
+            return (answer, null);
+        }
+
+        GroupStatus status = await StatusAsync();
+        string? lack = status.Variant is null
+            ? null
+            : QuorumLack.ForCalls(status, (await run.Group.GetNetworkAsync(run.Cancellation)).Replicates);
+        return (Diagnoses.WithCrash(answer, asked ?? NodeId.None, status), lack);
     }
 
     /// <summary>Whether a read is one that no linearizable store could have answered so, given all that was acknowledged before.</summary>

@@ -117,7 +117,10 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
                 ProposalOutcome.Dropped => ChangeOutcome.Dropped,
                 _ => ChangeOutcome.Unknown,
             };
-            return (outcome, string.IsNullOrEmpty(answer.Reason) ? "" : $", because {answer.Reason}");
+            string? reason = answer is { Outcome: ProposalOutcome.Unknown, Reason: null }
+                ? Diagnoses.WhyUnanswered(via ?? answer.Leader, await run.Group.GetStatusAsync(run.Cancellation))
+                : answer.Reason;
+            return (outcome, string.IsNullOrEmpty(reason) ? "" : $", because {reason}");
         }
         catch (LabException e) when (e.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {

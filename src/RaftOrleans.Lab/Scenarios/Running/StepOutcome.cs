@@ -5,7 +5,7 @@ internal abstract record StepOutcome
 {
     public sealed record Written(long Index) : StepOutcome;
 
-    public sealed record WriteTimedOut : StepOutcome;
+    public sealed record WriteUnanswered : StepOutcome;
 
     public sealed record ReadTimedOut : StepOutcome;
 

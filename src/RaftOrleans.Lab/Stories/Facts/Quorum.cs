@@ -34,7 +34,7 @@ internal sealed class Quorum
         ToElect(members, variant).IsMetBy(nodes) && ToCommit(members, variant).IsMetBy(nodes);
 
     /// <summary>The word for enough nodes.</summary>
-    public static string Noun(string? variant) => variant is null ? "majority" : "quorum";
+    public static string Noun(string? variant) => QuorumLack.Noun(variant);
 
     /// <summary>Of a variant that this process has not loaded, no set is known to be enough.</summary>
     public bool IsMetBy(IEnumerable<NodeId> nodes)

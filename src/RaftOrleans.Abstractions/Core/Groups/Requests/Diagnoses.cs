@@ -6,6 +6,7 @@ internal static class Diagnoses
     private const string NotAccepted = "the command was not accepted";
     private const string NotAnswered = "the read was not answered";
     private const string NotByThisRequest = "this request did not apply the command";
+    private const string MayBeApplied = "may have been applied or may still be applied";
     private const string SendAgain = "send it again";
 
     public static Diagnostic Of(ProposalAnswer answer, string group, CommandOptions options) => answer.Outcome switch
@@ -30,10 +31,9 @@ internal static class Diagnoses
         ProposalOutcome.Refused => Diagnostic.Parse($"the command was refused, because {answer.Reason}"),
         _ when answer.Reason is { } reason =>
             Coded(FailureCode.CommandUnknown, "the command may have been applied, and sending it again will not tell", reason),
-        _ => Coded(
-            FailureCode.CommandUnknown,
-            "the command got no answer in time, but it may have been applied or may still be applied",
-            hint: HowToFindOut(options.Session)),
+
+        // The answer does not say whether the time ran out or the node stopped.
+        _ => Coded(FailureCode.CommandUnknown, $"the command got no answer, and {MayBeApplied}", hint: HowToFindOut(options.Session)),
     };
 
     /// <param name="via">The node that was asked, or null for the leader.</param>
@@ -56,6 +56,36 @@ internal static class Diagnoses
         _ => Coded(FailureCode.ReadTimedOut, $"{NotAnswered} in time", hint: "try again"),
     };
 
+    /// <summary>Whether a call has ended without the answer of its node, which <see cref="WithCrash"/> may explain.</summary>
+    public static bool IsUnanswered(Diagnostic failure) => failure is
+    {
+        Code: FailureCode.CommandUnknown or FailureCode.ChangeUnknown or FailureCode.ReadTimedOut or FailureCode.NoLeaderForRead,
+        Cause: null,
+    };
+
+    /// <summary>Names the crash of the node that was asked. Returns the failure itself if that node has not crashed.</summary>
+    /// <param name="status">The group just after the call.</param>
+    public static Diagnostic WithCrash(Diagnostic failure, NodeId asked, GroupStatus status)
+    {
+        if (!IsUnanswered(failure) || WhyUnanswered(asked, status) is not { } crash)
+        {
+            return failure;
+        }
+
+        return failure.Code switch
+        {
+            FailureCode.CommandUnknown => failure with { What = $"{crash}, so the command {MayBeApplied}" },
+            FailureCode.ChangeUnknown => failure with { Cause = crash },
+            _ => failure with { What = $"{crash} the read", Hint = "ask another node" },
+        };
+    }
+
+    /// <summary>Says that the node that was asked has crashed; null if it has not.</summary>
+    public static string? WhyUnanswered(NodeId asked, GroupStatus status) =>
+        status.Nodes.Any(node => node.Id.Number == asked.Number && node.Health == NodeHealth.Crashed)
+            ? $"{asked} crashed before it answered"
+            : null;
+
     public static Diagnostic ReadTimedOut(string cause) => Coded(FailureCode.ReadTimedOut, NotAnswered, cause, "try again");
 
     public static Diagnostic NoLeader(string what, string? cause = null) => Coded(FailureCode.NoLeader, what, cause);
@@ -64,7 +94,7 @@ internal static class Diagnoses
         Coded(FailureCode.NoLeaderInTime, what, $"group '{group}' had no leader in time");
 
     public static Diagnostic ChangeUnknown(string otherwise) =>
-        Coded(FailureCode.ChangeUnknown, $"there was no answer in time, so perhaps {otherwise}");
+        Coded(FailureCode.ChangeUnknown, $"there was no answer, so perhaps {otherwise}");
 
     public static Diagnostic Expired(long session) => Coded(
         FailureCode.SessionExpired,

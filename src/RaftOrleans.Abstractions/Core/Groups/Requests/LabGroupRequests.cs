@@ -95,10 +95,11 @@ public static class ForcedLeader
             return $"{node} is not the leader yet, because {held}";
         }
 
+        string enough = QuorumLack.Noun(status.Variant);
         NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];
         if (cutOff.Length > 0 && !GroupMembers.Elect(status, GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
         {
-            return $"{within}, because it is cut off from {Prose.List(cutOff.Select(static other => $"{other}"))}, and got no majority";
+            return $"{within}, because it is cut off from {Prose.List(cutOff.Select(static other => $"{other}"))}, and got no {enough}";
         }
 
         if (!status.Leader.IsNone)
@@ -110,7 +111,7 @@ public static class ForcedLeader
                 : $"{within}, because {leader.Id} leads";
         }
 
-        return $"{within}, because {GroupMembers.WhyNoMajority(status) ?? "it got no majority; links may be cut"}";
+        return $"{within}, because {GroupMembers.WhyNoMajority(status) ?? $"it got no {enough}; links may be cut"}";
 
         bool IsCut(NodeId from, NodeId to) => network.Links.Any(link => link.IsCut && (link.From.Number, link.To.Number) == (from.Number, to.Number));
     }

@@ -29,16 +29,14 @@ public static class GroupMembers
         return status.Nodes.Where(node => node.Health == NodeHealth.Running && members.IsVoter(node.Id));
     }
 
-    /// <summary>Why no node can be elected, such as <c>only 1 of 3 voters is running</c>; null where a majority runs.</summary>
+    /// <summary>Why no node can be elected, such as <c>only 1 of 3 voters is running</c>; null where enough run.</summary>
     public static string? WhyNoMajority(GroupStatus status)
     {
         Membership members = Of(status.Nodes);
         NodeId[] running = [.. RunningVoters(status).Select(static node => node.Id)];
-        string count = running.Length == 0 ? "0" : $"only {running.Length}";
         return Elect(status, members, running)
             ? null
-            : $"{count} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "is" : "are")} running, "
-                + (status.Variant is null ? "which is not a majority" : $"which is not a quorum of the variant '{status.Variant}'");
+            : $"{QuorumLack.Running(running.Length, members)}, {QuorumLack.NotEnough(status.Variant)}";
     }
 
     /// <summary>Whether a running voter reaches a majority, so that it can be elected.</summary>
@@ -198,7 +196,7 @@ public static class ReplacedNode
 
         if (!GroupMembers.CanElect(status with { Nodes = [.. status.Nodes.Where(other => other.Id.Number != node.Number)] }, network))
         {
-            throw Refusal("cut or clogged links leave the others without a majority; run `raft heal` first");
+            throw Refusal($"cut or clogged links leave the others without a {QuorumLack.Noun(status.Variant)}; run `raft heal` first");
         }
 
         bool AreQuorums(VariantQuorums? quorums) => quorums is not null
