@@ -51,7 +51,7 @@ internal sealed class DiagramCommands : ICommandGroup
         yield return scope.Handle(
             new Command("diagram", "Draw a trace: who sent what to whom, and what became of it. No server is needed")
             {
-                _file, _from, _to, _format, _out, _messages, _node, NodeProgramOption.CreateLag(),
+                _file, _from, _to, _format, _out, _messages, _node, NodeProgramOption.CreateLag(), VariantOptions.CreateFile(),
             },
             (run, cancellation) => Task.FromResult(Run(run, cancellation)));
     }

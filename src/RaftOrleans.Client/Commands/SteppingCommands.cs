@@ -157,7 +157,12 @@ internal sealed class SteppingCommands : ICommandGroup
         return Task.FromResult(ExitCode.Done);
     }
 
+    private static IEnumerable<string> VariantsOf(RunRecording recording) => recording.Commands
+        .Select(static recorded => (recorded.Command as WorldCommand.CreateGroup)?.Specification.Options.Variant)
+        .Prepend(recording.Search?.Plan.Options.Variant).OfType<string>().Distinct();
+
     private static string Describe(RunRecording recording) => (recording.Search is null ? "" : "a continued run of the search; ")
+        + string.Concat(VariantsOf(recording).Select(static variant => $"variant '{Terminal.Clean(variant)}', "))
         + $"seed {recording.Seed}, {recording.Time.TotalSeconds:0.######} s, "
         + $"{Words.Count(recording.Events, "event")}, {Words.Count(recording.Commands.Count, "command")}, event log hash {recording.EventHash}";
 }

@@ -10,7 +10,10 @@ internal sealed class ScenarioSaveCommand
 
     public Command Create(CommandScope scope) => scope.Handle(
         new Command(
-            "save", "Save a group's faults, writes and steps by hand from the console and the dashboard as a scenario") { _file, _force },
+            "save", "Save a group's faults, writes and steps by hand from the console and the dashboard as a scenario")
+        {
+            _file, _force, VariantOptions.CreateFile(),
+        },
         SaveAsync);
 
     private async Task<int> SaveAsync(Invocation run, CancellationToken cancellation)
@@ -30,15 +33,23 @@ internal sealed class ScenarioSaveCommand
             run.Terminal.Warn($"not saved: {omitted}");
         }
 
+        if (saved.Variant is { } variant && KnownVariants.Find(variant) is null)
+        {
+            run.Terminal.Warn($"the file was not tried, because the variant '{variant}' is not loaded here; name its file with --variants");
+            return Done($"raft scenario run {FileOutput.Quoted(path)}{VariantsOption.For(variant)}", held: null);
+        }
+
         string? failure = Replay(run.Terminal, saved.Text, path, cancellation);
         if (failure is not null)
         {
             run.Terminal.Warn(Diagnostic.Because("the scenario does not hold in the simulator", failure));
         }
 
-        return run.Done(
-            Terminal.Clean($"saved {Words.Count(saved.Steps, "step")}; run the file with: raft scenario run {FileOutput.Quoted(path)}"),
-            new { File = path, saved.Steps, saved.NotSaved, Held = failure is null });
+        return Done($"raft scenario run {FileOutput.Quoted(path)}{run.VariantsWords}", held: failure is null);
+
+        int Done(string command, bool? held) => run.Done(
+            Terminal.Clean($"saved {Words.Count(saved.Steps, "step")}; run the file with: {command}"),
+            new { File = path, saved.Steps, saved.NotSaved, Held = held });
     }
 
     /// <summary>A session may have depended on luck, or on something that was not saved.</summary>

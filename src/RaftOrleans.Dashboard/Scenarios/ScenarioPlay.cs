@@ -75,7 +75,8 @@ public sealed class ScenarioPlay(Scenario scenario, string world, long seed, boo
     {
         string off = IsOff ? " --off" : "";
         string on = World == ScenarioPlays.Simulated ? "" : " --on host";
-        return new RunReport(RunEvidence.Of(result, Scenario, [$"raft scenario run {Scenario.Name} --seed {Seed}{off}{on}"])).ToHtml();
+        string command = $"raft scenario run {Scenario.Name} --seed {Seed}{off}{on}{VariantsOption.For(Scenario.Group.Options.Variant)}";
+        return new RunReport(RunEvidence.Of(result, Scenario, [command])).ToHtml();
     }
 }
 

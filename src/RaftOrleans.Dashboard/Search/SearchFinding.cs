@@ -28,6 +28,7 @@ public sealed record SearchFinding(FailingRun Run, Violation Violation, Lesson L
 
         Lesson lesson = Lesson.Of(recorded);
         string report = Path.ChangeExtension(run.FileName, ".html");
+        string command = $"raft replay {run.FileName}{VariantsOption.For(run.Plan.Options.Variant)}";
         return new SearchFinding(
             run,
             violation,
@@ -36,7 +37,7 @@ public sealed record SearchFinding(FailingRun Run, Violation Violation, Lesson L
             files.Keep(new KeptFile(run.FileName, run.ToJson) { IsLasting = isLasting }),
 
             // Repeats the run on request instead of keeping its steps.
-            files.Keep(new KeptFile(report, () => new RunReport(run.Record().Evidence([$"raft replay {run.FileName}"])).ToHtml()) { IsLasting = isLasting }));
+            files.Keep(new KeptFile(report, () => new RunReport(run.Record().Evidence([command])).ToHtml()) { IsLasting = isLasting }));
     }
 }
 

@@ -37,6 +37,7 @@ internal sealed record StudyForm
         bool isExample = ScenarioLibrary.Shipped.Studies.Files.Any(one => Path.GetFileName(one) == FileName && TextFile.Read(one) == Text);
         string name = isExample ? file.Name : $"\"{FileName}\"";
         string options = string.Concat(varied.Select(static text => $" --vary \"{text}\""));
+        options += VariantsOption.For(plan.Variants.Select(static one => one.Scenario.Group.Options.Variant).Max(StringComparer.Ordinal));
         return new StudyPlay(file, plan, $"raft scenario run {name}{options} --runs {plan.Runs} --on {string.Join(',', plan.Places)}");
     }
 

@@ -98,7 +98,7 @@ public static class SearchTexts
     public static string Expected(IReadOnlyList<string> beyond) =>
         $"This is to be expected: {string.Join(", ", beyond)} {(beyond.Count == 1 ? "goes" : "go")} beyond Raft's model.";
 
-    public static string SaveHint(FailingRun run) => $"raft replay {run.FileName} repeats it";
+    public static string SaveHint(FailingRun run) => $"raft replay {run.FileName}{VariantsOption.For(run.Plan.Options.Variant)} repeats it";
 
     public static string Earlier(int count) => $"Show {Plural.Of(count, "earlier moment")}";
 

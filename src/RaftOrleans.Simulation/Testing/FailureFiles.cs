@@ -62,7 +62,8 @@ internal static class FailureFiles
         if (run is not null)
         {
             File.WriteAllText(run, small.Recording!.ToJson());
-            text.Append(CultureInfo.InvariantCulture, $"Step through the run with 'raft open {run}', or open it in the dashboard.");
+            string file = run + VariantsOption.For(first.Plan.Options.Variant);
+            text.Append(CultureInfo.InvariantCulture, $"Step through the run with 'raft open {file}', or open it in the dashboard.");
         }
 
         return new RaftSimulationException(first.Plan.Seed, main, text.ToString().TrimEnd(), small.Result.Thrown) { Run = run };
@@ -87,13 +88,15 @@ internal static class FailureFiles
         text.Append(small.Violation is null ? NotAgain : "");
         text.Append(CultureInfo.InvariantCulture, $"The smallest run that fails like this: {Plural.Of(small.Plan.Nodes, "node")}, {Plural.Of(small.Plan.Clients, "client")}, ");
         AddFaults(text, small.Plan);
+        string file = run + VariantsOption.For(small.Plan.Options.Variant);
         if (run is null)
         {
             text.AppendLine("Its states are too large for a file that 'raft replay' opens.");
         }
         else if (FailingRun.HashText(small.Repeat().EventHash) == small.EventHash)
         {
-            text.AppendLine(CultureInfo.InvariantCulture, $"Repeat it with 'raft replay {run}', or step through it with 'raft open {run}'.");
+            text.AppendLine(
+                CultureInfo.InvariantCulture, $"Repeat it with 'raft replay {file}', or step through it with 'raft open {file}'.");
         }
         else
         {

@@ -62,6 +62,11 @@ public sealed record RunEvidence
             ("acknowledged writes", $"{result.Operations.AcknowledgedWrites}"),
             ("unknown outcomes", $"{result.Operations.Unknown}"),
         ];
+        if (scenario.Group.Options.Variant is { } variant)
+        {
+            facts.Add(("variant", variant));
+        }
+
         if (scenario.NetworkText is { } network)
         {
             facts.Add(("network, beneath the faults", network));

@@ -15,6 +15,9 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
     private int _leader;
     private bool _stillLeads;
 
+    /// <summary>Whether even the leader is called by its number.</summary>
+    public bool AvoidsRoles { get; init; }
+
     /// <summary>Makes the replay wait for the election by which this node has come to lead, if there was one.</summary>
     /// <param name="within">The key of a step that allows enough time for an election, or empty.</param>
     public void Observe(NodeId leader, string within)
@@ -73,7 +76,7 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
     }
 
     /// <summary>Whether a step can call this node <c>leader</c>.</summary>
-    public bool IsPlainLeader(NodeId node) => Leads(node) && !faulty.Contains(node.Number);
+    public bool IsPlainLeader(NodeId node) => !AvoidsRoles && Leads(node) && !faulty.Contains(node.Number);
 
     /// <summary>The key by which a step on <c>leader</c> names it for later steps.</summary>
     public string NameLeader() => keepsNumbers ? "" : $"\n    as: {_names[_leader] = NewName("L")}";

@@ -32,11 +32,13 @@ internal sealed class SavedSteps
     /// <param name="endsHeld">Whether the group stands still now.</param>
     public SavedSteps(int size, RaftOptions options, IReadOnlyList<GroupAction> actions, TimeSpan now, bool endsHeld = false)
     {
-        bool keepsNumbers = actions.Any(static action =>
+        // A variant may treat each node differently.
+        bool hasVariant = options.Variant is not null;
+        bool keepsNumbers = hasVariant || actions.Any(static action =>
             action is { Fault: NetworkFault.Shape or ProcessFault.Wipe } or { Kind: ActionKind.AddNode or ActionKind.Members });
         _options = options;
         _faulty = new FaultyNodes(size);
-        _roles = new SavedRoles(_steps, _faulty, keepsNumbers);
+        _roles = new SavedRoles(_steps, _faulty, keepsNumbers) { AvoidsRoles = hasVariant };
         _faults = new FaultStepWriter(_roles, _faulty, size);
         _hand = new HandStepWriter(_roles);
         _hasSession = actions

@@ -66,14 +66,15 @@ internal static class ScenarioSaver
             .. voters,
             .. Expectations(expectsValues ? steps.FinalWrites : []),
         ];
-        return new SavedScenario(string.Join('\n', lines) + "\n", steps.Steps.Count, omitted);
+        return new SavedScenario(string.Join('\n', lines) + "\n", steps.Steps.Count, omitted, status.Variant);
     }
 
     private static IEnumerable<string> Header(string name, int size, RaftOptions options, WorldCommand[] recorded)
     {
         string[] changed = ChangedOptions(RaftOptions.Default, options);
+        string? variant = options.Variant is { } chosen ? $"variant: {Text(chosen)}" : null;
         yield return $"title: Saved session of group {name}";
-        yield return $"group: {Map($"nodes: {size}", changed is [] ? null : $"options: {Map(changed)}")}";
+        yield return $"group: {Map($"nodes: {size}", variant, changed is [] ? null : $"options: {Map(changed)}")}";
         if (recorded is [WorldCommand.CreateGroup { Specification.BrokenRule: { } bug }, ..])
         {
             yield return $"rules: {{ broken: {BrokenRule.Find(bug)!.Name} }}";
@@ -96,7 +97,7 @@ internal static class ScenarioSaver
         network.Links.All(static link => link is { Blocked: MessageTypes.None, Faults.Drop: 0 })
         && status.Nodes.All(static node => node.Disk == DiskFaults.None)
         && !status.Leader.IsNone
-        && GroupMembers.WhyNoMajority(status) is null;
+        && QuorumLack.ForCalls(status) is null;
 
     /// <summary>The simulator's commands to a group since its creation; none if there is no recording.</summary>
     private static async Task<WorldCommand[]> RecordedAsync(ILab lab, string group, CancellationToken cancellation)
@@ -118,4 +119,5 @@ internal static class ScenarioSaver
 /// <param name="Text">The scenario file.</param>
 /// <param name="Steps">The number of its steps.</param>
 /// <param name="NotSaved">What has happened to the group and is missing from the file.</param>
-internal sealed record SavedScenario(string Text, int Steps, IReadOnlyList<string> NotSaved);
+/// <param name="Variant">The variant of Raft that the file names; null for standard Raft.</param>
+internal sealed record SavedScenario(string Text, int Steps, IReadOnlyList<string> NotSaved, string? Variant = null);
