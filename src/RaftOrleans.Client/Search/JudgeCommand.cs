@@ -110,15 +110,17 @@ internal sealed class JudgeCommand : ICommandGroup
 
     private async Task<VariantVerdict> FindVerdictAsync(Invocation run, SwarmSearchOptions search, CancellationToken cancellation)
     {
-        using ProgressPrinter progress = new(run.Terminal, run.Time);
-        progress.Report($"loading {run.Get(_file)}");
-        VariantOptions.Load(run, run.Get(_file));
+        SearchTeller.WithBar(run.Terminal, "building", bar =>
+        {
+            bar?.IsIndeterminate = true;
+            return VariantOptions.Load(run, run.Get(_file));
+        });
         string name = VariantOptions.Read(run, _variant) ?? throw CommandException.Usage(
             "standard Raft is what a variant is judged against", "search it with `raft fuzz`");
-        progress.Report("deciding the quorums");
-        VariantVerdict verdict =
-            VariantOptions.Asking(name, () => VariantVerdict.Find(KnownVariants.Find(name)!, search, progress.Report, cancellation));
-        return await verdict.WithCostsAsync(search, progress.Report, cancellation);
+        VariantVerdict verdict = SearchTeller.Searching(run.Terminal, search, progress =>
+            VariantOptions.Asking(name, () => VariantVerdict.Find(KnownVariants.Find(name)!, search, progress, cancellation)));
+        return await SearchTeller.WithBarAsync(
+            run.Terminal, "measuring", bar => verdict.WithCostsAsync(search, share => bar?.Value = 100 * share, cancellation));
     }
 
     /// <returns>The path of the page.</returns>

@@ -7,11 +7,10 @@ namespace RaftOrleans.Client;
 internal static class SearchTeller
 {
     /// <summary>Searches, with a progress bar on a terminal.</summary>
-    public static SwarmReport Searching(Terminal terminal, SwarmSearchOptions options, Func<Action<SwarmProgress>?, SwarmReport> search) =>
+    public static T Searching<T>(Terminal terminal, SwarmSearchOptions options, Func<Action<SwarmProgress>?, T> search) =>
         WithBar(terminal, "searching", bar => search(bar is null ? null : progress =>
         {
-            bar.Value = options.Runs is { } runs ? 100.0 * progress.Runs / runs
-                : 100.0 * (progress.Elapsed / options.Time!.Value);
+            bar.Value = 100 * Math.Max((double)progress.Runs / options.Runs ?? 0, progress.Elapsed / options.Time ?? 0);
             bar.Description =
                 $"{Words.Count(progress.Runs, "run")}, {PerSecond(progress.Runs, progress.Elapsed):N0}/s, "
                 + $"{progress.Simulated.TotalSeconds:N0} s simulated";
@@ -236,10 +235,15 @@ internal static class SearchTeller
     }
 
     /// <summary>Works with a progress bar on a terminal, and without one elsewhere.</summary>
-    public static T WithBar<T>(Terminal terminal, string what, Func<ProgressTask?, T> work) => terminal.Screen is { } screen
-        ? screen.Progress().AutoClear(true).Columns(new TaskDescriptionColumn(), new ProgressBarColumn { Width = 15 }, new ElapsedTimeColumn())
-            .Start(context => work(context.AddTask(what)))
-        : work(null);
+    public static T WithBar<T>(Terminal terminal, string what, Func<ProgressTask?, T> work) =>
+        BarOf(terminal) is { } bar ? bar.Start(context => work(context.AddTask(what))) : work(null);
+
+    /// <inheritdoc cref="WithBar"/>
+    public static Task<T> WithBarAsync<T>(Terminal terminal, string what, Func<ProgressTask?, Task<T>> work) =>
+        BarOf(terminal) is { } bar ? bar.StartAsync(context => work(context.AddTask(what))) : work(null);
+
+    private static Spectre.Console.Progress? BarOf(Terminal terminal) => terminal.Screen?.Progress().AutoClear(true)
+        .Columns(new TaskDescriptionColumn(), new ProgressBarColumn { Width = 15 }, new ElapsedTimeColumn());
 
     private static double PerSecond(long count, TimeSpan elapsed) => count / Math.Max(elapsed.TotalSeconds, 1e-9);
 }

@@ -43,10 +43,12 @@ internal static class VariantOptions
     }
 
     /// <inheritdoc cref="Load(Invocation, ParseResult, Func{string, string})" path="/exception"/>
-    public static void Load(Invocation run, string path)
+    public static CheckedVariant[] Load(Invocation run, string path)
     {
-        run.NamedVariants = [.. CommandException.AsUsage(() => VariantFiles.Load(path, run.Host.Error)).Select(static one => one.Name)];
+        CheckedVariant[] loaded = CommandException.AsUsage(() => VariantFiles.Load(path, run.Host.Error));
+        run.NamedVariants = Array.ConvertAll(loaded, static one => one.Name);
         run.VariantsWords = $" {FileOption} {FileOutput.Quoted(path)}";
+        return loaded;
     }
 
     /// <returns>The variant that the user has chosen; null for standard Raft.</returns>

@@ -52,7 +52,7 @@ internal sealed record VariantCosts(int Nodes, RegionMap Regions, IReadOnlyList<
          """, [("failover (ms)", RunMeasure.Election)]),
     ];
 
-    private static string Elected => "{ when: { leader: agreed }, within: 5m }";
+    private static string Elected => "{ when: { leader: agreed }, within: 1m }";
 
     /// <summary>What the runs have said about the variant's hooks.</summary>
     public IEnumerable<string> Hints => Rows.SelectMany(static row => row.Study.RowsOf(row.Changed, StudyPlan.Simulated))

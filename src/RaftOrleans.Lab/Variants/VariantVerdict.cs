@@ -94,10 +94,9 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
     ];
 
     /// <summary>Decides the quorums, and searches if they are safe.</summary>
-    /// <param name="progress">Gets a line about the work that is going on.</param>
     /// <exception cref="InvalidOperationException">The variant's answers are not those of quorums.</exception>
     public static VariantVerdict Find(
-        CheckedVariant variant, SwarmSearchOptions search, Action<string> progress, CancellationToken cancellation)
+        CheckedVariant variant, SwarmSearchOptions search, Action<SwarmProgress>? progress, CancellationToken cancellation)
     {
         search = search with { Variant = variant.Name };
         VariantVerdict verdict = new(variant, QuorumProof.Of(variant, search.Sizes));
@@ -120,17 +119,15 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
         cancellation.ThrowIfCancellationRequested();
         return verdict;
 
-        SwarmReport Run(SwarmSearchOptions options) =>
-            SwarmSearch.Run(options, done => progress($"searching: {Plural.Grouped(done.Runs, "run")}"), cancellation);
+        SwarmReport Run(SwarmSearchOptions options) => SwarmSearch.Run(options, progress, cancellation);
     }
 
     /// <summary>Measures a variant that is safe, with the seeds and cores of its search.</summary>
-    public async Task<VariantVerdict> WithCostsAsync(SwarmSearchOptions search, Action<string> progress, CancellationToken cancellation) =>
+    public async Task<VariantVerdict> WithCostsAsync(SwarmSearchOptions search, Action<double> progress, CancellationToken cancellation) =>
         Safe.Holds != true ? this : this with
         {
             Costs = await VariantCosts.MeasureAsync(
-                Variant, VariantCosts.ChooseSize(Variant, Proof), search.FirstSeed, search.Cores,
-                share => progress($"measuring: {100 * share:0} %"), cancellation),
+                Variant, VariantCosts.ChooseSize(Variant, Proof), search.FirstSeed, search.Cores, progress, cancellation),
         };
 
     private static bool IsStuck(SearchResult run) => run.Violations[0].Property == SafetyProperty.Liveness;

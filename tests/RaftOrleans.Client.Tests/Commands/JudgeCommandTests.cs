@@ -12,7 +12,7 @@ public sealed class JudgeCommandTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
 
-    public static TheoryData<string> SampleFiles => [.. Directory.GetFiles(Samples, "*.cs").Select(Path.GetFileName)!];
+    public static TheoryData<string> SampleFiles => [.. Directory.GetFiles(Samples, "*.cs").Select(static file => Path.GetFileName(file))];
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -39,7 +39,7 @@ public sealed class JudgeCommandTests : IDisposable
     {
         string file = await WriteAsync("idle", "public override bool Stands(VariantNode node) => node.Voters.Count != 2;");
 
-        Raft judge = (await JudgeAsync(file, "--runs", "4", "--nodes", "2,3")).EndsWith(1);
+        Raft judge = (await JudgeAsync(file, "--runs", "4", "--nodes", "3,2")).EndsWith(1);
 
         Assert.Matches(@"(?s)Safe\? yes.*Live\? no\s.*idle can get stuck.*raft replay", judge.Out);
     }

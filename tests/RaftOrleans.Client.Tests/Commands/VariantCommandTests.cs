@@ -86,7 +86,7 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     {
         string[] study = ["--variant", variant, "--set", $"leaderStickiness={sticks}", "--runs", "10", "--json"];
 
-        JsonElement runs = (await RunAsync(["scenario", "run", Sample("crash"), .. study])).Succeeds().Json.GetProperty("runs");
+        JsonElement runs = (await RunAsync(["scenario", "run", Sample("crash"), .. study])).EndsWith(0).Json.GetProperty("runs");
 
         Assert.InRange(runs.EnumerateArray().Select(static run => run.GetProperty("election_ms").GetDouble()).Order().ElementAt(5), least, most);
     }
@@ -102,13 +102,13 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
     [Theory]
     [InlineData("far-nodes --variant quorum-sizes --vary commit=2,3", @"write latency \(ms\) +2 +20\.\d.*\s+3 +90\.\d")]
-    [InlineData("crash --variant measured-timeouts", "hint: a timeout below ElectionTimeoutMin was overruled")]
-    [InlineData("crash --variant flexible-quorums", "hint: with 5 nodes, the variant is standard Raft")]
+    [InlineData("crash --variant measured-timeouts", "a timeout below ElectionTimeoutMin was overruled")]
+    [InlineData("crash --variant flexible-quorums", "with 5 nodes, the variant is standard Raft")]
     public async Task A_scenario_varies_parameters_and_says_where_its_variant_has_not_counted(string command, string pattern)
     {
         string[] words = command.Split(' ');
 
-        Assert.Matches(pattern, (await RunAsync(["scenario", "run", Sample(words[0]), .. words[1..]])).Succeeds().Out);
+        Assert.Matches(pattern, (await RunAsync(["scenario", "run", Sample(words[0]), .. words[1..]])).EndsWith(0).Out);
     }
 
     [Theory]

@@ -4,5 +4,5 @@ namespace RaftOrleans.Lab;
 internal static class VariantsOption
 {
     /// <returns>Empty for standard Raft; otherwise the option with a space in front.</returns>
-    public static string For(string? variant) => variant is null ? "" : " --variants <file.dll>";
+    public static string For(string? variant) => variant is null ? "" : " --variants <file>";
 }

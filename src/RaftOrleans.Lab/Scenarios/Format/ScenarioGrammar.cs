@@ -213,16 +213,8 @@ internal static partial class ScenarioGrammar
                 new YamlListShape("terms", YamlTextShape.Whole(1, long.MaxValue), Scenario.MaxLogEntries) { Least = 0 },
                 Scenario.MaxNodes),
             "The initial logs of nodes, as the term of each entry; default empty."),
-        new YamlMapField(
-            "variant",
-            YamlTextShape.Matching(
-                $"^[A-Za-z0-9-]{{1,{KnownVariants.MaxNameLength}}}(:[A-Za-z0-9_]+=[A-Za-z0-9_.+-]+)*$",
-                $"the name of a variant, such as sizes or sizes:commit=2, or {KnownVariants.Standard}"),
-            "A variant of Raft that the console, the host or the test has loaded; default standard."),
-        new YamlMapField(
-            ScenarioVariant.ParametersKey,
-            new YamlTableShape(Identifier, ScenarioVariant.Value, MaxNamed),
-            "Values for the parameters of the variant. Standard Raft ignores them."),
+        ScenarioVariant.NameField,
+        ScenarioVariant.ParametersField(Identifier, MaxNamed),
         new YamlMapField(
             "preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
 

@@ -3,12 +3,23 @@ namespace RaftOrleans.Lab;
 /// <summary>The variant of a scenario's group, with the parameters and regions that the file gives it.</summary>
 internal static class ScenarioVariant
 {
-    public const string ParametersKey = "variantParameters";
+    private const string ParametersKey = "variantParameters";
 
     /// <summary>Begins the name of a parameter in <c>--set</c> and <c>--vary</c>.</summary>
     private const string Prefix = "variant.";
 
-    public static YamlTextShape Value { get; } = YamlTextShape.Matching("^[A-Za-z0-9_.+-]+$", "a number, a flag, or regions such as us+us+eu");
+    private static readonly YamlTextShape Value =
+        YamlTextShape.Matching("^[A-Za-z0-9_.+-]+$", "a number, a flag, or regions such as us+us+eu");
+
+    public static YamlMapField NameField => new(
+        "variant",
+        YamlTextShape.Matching(
+            $"^[A-Za-z0-9-]{{1,{KnownVariants.MaxNameLength}}}(:[A-Za-z0-9_]+=[A-Za-z0-9_.+-]+)*$",
+            $"the name of a variant, such as sizes or sizes:commit=2, or {KnownVariants.Standard}"),
+        "A variant of Raft that the console, the host or the test has loaded; default standard.");
+
+    public static YamlMapField ParametersField(YamlTextShape name, int most) => new(
+        ParametersKey, new YamlTableShape(name, Value, most), "Values for the parameters of the variant. Standard Raft ignores them.");
 
     /// <returns>Null for standard Raft, and for a variant that cannot be used.</returns>
     public static string? Read(YamlMap? map, NetworkLayout? layout, ScenarioProblems problems)
