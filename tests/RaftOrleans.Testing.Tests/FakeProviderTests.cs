@@ -44,6 +44,23 @@ public sealed class FakeProviderTests
     }
 
     [Fact]
+    public async Task The_test_server_may_replace_the_lifetime_after_the_shared_configuration()
+    {
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
+        builder.UseOrleans(static silo => silo.UseLocalhostClustering(TestPorts.Take(1)[0], gatewayPort: 0).AddRaftGrainStorageAsDefault());
+        builder.AddRaftConfiguration(nodes: 1);
+        builder.WebHost.UseTestServer();
+        await using WebApplication app = builder.Build();
+
+        await app.StartAsync();
+
+        IRaftConfiguration shared = app.Services.GetRequiredService<IRaftConfiguration>();
+        await shared.SetAsync("Mail", "off");
+        Assert.True(await shared.RemoveAsync("Mail"));
+        await app.StopAsync();
+    }
+
+    [Fact]
     public async Task A_plain_cluster_of_the_TestingHost_allows_a_fake()
     {
         FakeDatabase fake = new();

@@ -43,7 +43,13 @@ internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
     /// <summary>Another leader may have replaced uncommitted commands by fewer entries.</summary>
     public void NoteLeading(long lastIndex) => LastReplayed = Math.Min(LastReplayed, lastIndex);
 
-    public void NoteCompared(long index) => IsReplayCompared |= index >= LastReplayed;
+    public void NoteCompared(long index)
+    {
+        if (index >= LastReplayed)
+        {
+            IsReplayCompared = true;
+        }
+    }
 
     /// <summary>A stopping node helps to commit no command that its last snapshot will lack.</summary>
     public bool Declines(ReadOnlySpan<LogEntry> entries)

@@ -94,7 +94,8 @@ public sealed class SmallClusterTests
         await cluster.UntilAsync(static report => report.GroupsWithoutLeader == 0, "the group has a leader");
         await WriteAsync(cluster, holdsNodes ? 0 : 3);
 
-        IEnumerable<string> Placements() => cluster.Logged.Where(static line => line.Contains("the home of node", StringComparison.Ordinal));
+        IEnumerable<string> Placements() =>
+            cluster.Logged.Where(static line => line.Contains("the home of node", StringComparison.Ordinal));
     }
 
     /// <summary>The silos are in the order of their names. The founding seat counts as a node.</summary>

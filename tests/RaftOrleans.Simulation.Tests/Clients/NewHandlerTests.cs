@@ -46,7 +46,9 @@ public sealed class NewHandlerTests
     public void A_kill_soon_after_a_snapshot_leaves_a_digest_behind_it() => Run(1, async (lab, group, till) =>
     {
         await GroupOptions.ChangeAsync(
-            group, [new(nameof(RaftOptions.SnapshotEntries), "30"), new(nameof(RaftOptions.CompareInterval), "1h")], CancellationToken.None);
+            group,
+            [new(nameof(RaftOptions.SnapshotEntries), "30"), new(nameof(RaftOptions.CompareInterval), "1h")],
+            CancellationToken.None);
         for (int payment = 0; payment < 30; payment++)
         {
             await till.SendAsync(new Pay(10));

@@ -97,7 +97,7 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Cancel
         await Task.WhenAny(all);
         if (all.Exception is not null && Site.Version < ClusterVersions.WholeStates)
         {
-            Progress.Advise("active grains may keep their earlier states, because a silo runs an earlier release; restart the silos");
+            Progress.Advise("grains may keep their earlier states on a silo that has failed or runs an earlier release; restart the silos");
             return false;
         }
 

@@ -84,7 +84,7 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         {
             if (!await import.ForgetAsync(steps))
             {
-                throw new LabException(LabFailure.Conflict, "a silo runs an earlier release");
+                throw new LabException(LabFailure.Conflict, "a silo has failed, or runs an earlier release");
             }
         }
         catch (LabException failure)

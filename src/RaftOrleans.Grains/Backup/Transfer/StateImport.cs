@@ -22,8 +22,8 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     {
         GrainType?[] types = [.. _written.Keys.Select(static one => one.Type).Distinct()];
         string[]? names = types.Contains(null) ? null : Array.ConvertAll(types, static type => $"{type}");
-        string[] groups = [.. _written.Keys.Select(static one => one.Group).Distinct()];
-        groups = _hasReminders ? [.. groups, ProviderNames.RemindersGroup] : groups;
+        string[] reminders = _hasReminders ? [ProviderNames.RemindersGroup] : [];
+        string[] groups = [.. _written.Keys.Select(static one => one.Group).Distinct(), .. reminders];
         return groups.Length == 0 ? Task.FromResult(true) : steps.ForgetAsync(groups, names);
     }
 

@@ -71,7 +71,11 @@ internal sealed class FirstServices(IServiceProvider provider, IServiceCollectio
     /// <summary>A host whose start has failed early stops nothing but its lifetime.</summary>
     async Task IHostLifetime.StopAsync(CancellationToken cancellationToken)
     {
-        await (_stop is null ? StopOnceAsync(cancellationToken) : Task.CompletedTask);
+        if (_stop is null)
+        {
+            await StopOnceAsync(cancellationToken);
+        }
+
         await Lifetime.StopAsync(cancellationToken);
     }
 
