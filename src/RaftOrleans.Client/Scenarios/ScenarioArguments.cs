@@ -64,13 +64,27 @@ internal sealed class ScenarioArguments
     /// <param name="varied">The texts of <c>--vary</c>.</param>
     public void ChooseVariant(Invocation run, Scenario file, IEnumerable<string> varied)
     {
-        IEnumerable<ScenarioSetting> changed = varied
-            .Select(text => CommandException.AsUsage(() => Variation.Parse(text, file.Parameters), "--vary")).OfType<Variation>()
-            .Concat(file.Study?.Variations ?? []).SelectMany(static one => one.Settings)
-            .Concat(Settings(run, file).Select(static value => value.Setting));
-        if (run.NamedVariants is not [] && !file.NamesVariant && !changed.Any(static setting => setting.Path == "group.variant"))
+        SettingValue[] changed =
+        [
+            .. varied.Select(text => CommandException.AsUsage(() => Variation.Parse(text, file.Parameters), "--vary")).OfType<Variation>()
+                .Concat(file.Study?.Variations ?? []).SelectMany(static one => one.Levels).SelectMany(static level => level),
+            .. Settings(run, file),
+        ];
+        string[] chosen = [.. changed.Where(static value => value.Setting.Path == "group.variant").Select(static value => value.Text)];
+        foreach (string? variant in chosen.Select(KnownVariants.Read).DefaultIfEmpty(file.Group.Options.Variant))
         {
-            run.ImpliedVariant = VariantOptions.Only(run);
+            VariantOptions.RequireOfNamedFile(run, variant);
+        }
+
+        if (file.NamesVariant || chosen is not [])
+        {
+            return;
+        }
+
+        run.ImpliedVariant = VariantOptions.Only(run);
+        if (run.ImpliedVariant is null && Array.Find(changed, static value => ScenarioVariant.IsParameter(value.Setting)) is { } parameter)
+        {
+            throw CommandException.Usage($"{parameter.Setting.Name} is a parameter of a variant, and none runs", "name one with --variant");
         }
     }
 

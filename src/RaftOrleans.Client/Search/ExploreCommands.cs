@@ -69,12 +69,13 @@ internal sealed class ExploreCommands : ICommandGroup
     };
 
     /// <summary>Why a search that has found nothing says nothing about its variant; null if it does.</summary>
-    private static string? WhyNoVerdict(CheckedVariant? variant, int nodes) => variant switch
+    private static string? WhyNoVerdict(CheckedVariant? variant, ExplorationReport report) => variant switch
     {
         null => null,
         { HasChosenByHistory: true } => "the variant decides by earlier events and times, which this search does not tell apart",
-        { ChoosesLeaders: false } when QuorumProof.Of(variant, [nodes]).OwnSizes is [] =>
-            $"the variant does not differ from standard Raft in the orders of events of {Words.Count(nodes, "node")}",
+        _ when report.Reached.Committed == 0 => "no entry was committed",
+        { HasDeclined: false } when QuorumProof.Of(variant, [report.Bounds.Nodes]).OwnSizes is [] =>
+            $"the variant does not differ from standard Raft in these orders of events of {Words.Count(report.Bounds.Nodes, "node")}",
         _ => null,
     };
 
@@ -99,7 +100,7 @@ internal sealed class ExploreCommands : ICommandGroup
         end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
         ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress =>
             VariantOptions.Asking(bounds.Variant, () => ExhaustiveSearch.Run(bounds, progress, end.Token)));
-        string? noVerdict = report.Ending == ExplorationEnding.Violation ? null : WhyNoVerdict(variant, bounds.Nodes);
+        string? noVerdict = report.Ending == ExplorationEnding.Violation ? null : WhyNoVerdict(variant, report);
         Action tell = () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested, noVerdict);
         _scenario.Show(run, ExploreTeller.Document(report, noVerdict), tell, conclude: () =>
         {

@@ -70,7 +70,11 @@ internal sealed class JudgeCommand : ICommandGroup
     private async Task<int> JudgeAsync(Invocation run, CancellationToken cancellation)
     {
         SwarmSearchOptions search = _seeds.Read(run) with { Sizes = SizesOption.Read(run, _nodes) };
-        search = run.IsGiven(_seeds.Runs) || run.IsGiven(_seeds.Time) ? search : search with { Runs = DefaultRuns, Time = DefaultTime };
+        if (!run.IsGiven(_seeds.Runs) && !run.IsGiven(_seeds.Time))
+        {
+            search = search with { Runs = DefaultRuns, Time = DefaultTime };
+        }
+
         string directory = run.Get(_out)!;
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
         RunFiles reports = new(run.Get(_report), trace: null);
@@ -98,7 +102,8 @@ internal sealed class JudgeCommand : ICommandGroup
             else if (small?.Violation is { } violation)
             {
                 SearchTeller.Tell(run.Narration, small.Plan.Seed, RunFaults.Fit(violation, small));
-                run.Narration.Line(Terminal.Clean($"  replay the saved run with: raft replay {FileOutput.Quoted(files[0])}{run.VariantsWords}"));
+                run.Narration.Line(
+                    Terminal.Clean($"  replay the saved run with: raft replay {FileOutput.Quoted(files[0])}{run.VariantsWords}"));
                 SearchCommands.WriteFiles(run, reports, small, files[0]);
                 _scenario.Write(
                     run, violation.Property, bug: null, variant, program: null, finder => finder.Find(small.Plan, failure!.Plan),
@@ -119,8 +124,10 @@ internal sealed class JudgeCommand : ICommandGroup
             "standard Raft is what a variant is judged against", "search it with `raft fuzz`");
         VariantVerdict verdict = SearchTeller.Searching(run.Terminal, search, progress =>
             VariantOptions.Asking(name, () => VariantVerdict.Find(KnownVariants.Find(name)!, search, progress, cancellation)));
-        return await SearchTeller.WithBarAsync(
+        verdict = await SearchTeller.WithBarAsync(
             run.Terminal, "measuring", bar => verdict.WithCostsAsync(search, share => bar?.Value = 100 * share, cancellation));
+        VariantOptions.RequireUsable(verdict.Variant);
+        return verdict;
     }
 
     /// <returns>The path of the page.</returns>

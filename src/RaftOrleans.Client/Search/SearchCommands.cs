@@ -163,7 +163,7 @@ internal sealed class SearchCommands : ICommandGroup
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
         return report.Failures.Count > 0 || proof?.Gap is not null ? ExitCode.Failed
-            : report.Coverage.WhyNoVerdict(options.Variant is not null) is null ? ExitCode.Done
+            : SearchTeller.WhyNoVerdict(report, options) is null ? ExitCode.Done
             : ExitCode.Unknown;
     }
 

@@ -67,7 +67,7 @@ internal static class SearchTeller
             TellCoverage(terminal, report, options.Variant, node ?? (options.Broken is null ? "standard Raft" : "the broken node"));
             string what = (options.Broken is { } broken ? $"'{broken.Name}' was not found" : "no property was violated")
                 + (hasUnsafeQuorums ? " in these runs, but the quorums are unsafe"
-                    : report.Coverage.WhyNoVerdict(options.Variant is not null) is { } why ? $", but that is no verdict, because {why}"
+                    : WhyNoVerdict(report, options) is { } why ? $", but that is no verdict, because {why}"
                     : "");
             terminal.Line($"{what}; continue with: {(options with { FirstSeed = report.NextSeed, Runs = null, Time = null }).ToCommand()}"
                 + variants + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
@@ -92,7 +92,7 @@ internal static class SearchTeller
             report.Unjudged,
             report.Coverage.Sizes,
             report.Coverage.Service.Answered,
-            NoVerdict = saved.Count == 0 ? report.Coverage.WhyNoVerdict(options.Variant is not null) : null,
+            NoVerdict = saved.Count == 0 ? WhyNoVerdict(report, options) : null,
             Sums = report.Coverage.Costs,
             options.Variant,
             KnownVariants.Find(options.Variant)?.Build,
@@ -165,6 +165,9 @@ internal static class SearchTeller
             ? $"the event log hash is {hash}, as recorded"
             : $"the event log hash is {hash}, but {recorded.EventHash} was recorded; the file or the program has changed since");
     }
+
+    public static string? WhyNoVerdict(SwarmReport report, SwarmSearchOptions options) =>
+        report.Coverage.WhyNoVerdict(options.Variant is not null, options.Sizes);
 
     /// <param name="otherwise">What has run if no variant has.</param>
     private static void TellCoverage(Terminal terminal, SwarmReport report, string? variant, string otherwise)

@@ -7,7 +7,7 @@ internal static class SizesOption
 {
     public static Option<string?> Create() => new("--nodes")
     {
-        Description = $"Only groups of these sizes, 1 to {QuorumProof.MaxVoters}, whose members stay [default: drawn, with changes of members]",
+        Description = $"Only groups of these sizes, 1 to {QuorumProof.MaxVoters}, whose members stay [default: drawn]",
         HelpName = "3,5",
     };
 

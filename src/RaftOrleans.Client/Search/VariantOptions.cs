@@ -62,6 +62,7 @@ internal static class VariantOptions
             throw CommandException.Usage($"{option.Name} cannot be combined with {other.Name}");
         }
 
+        RequireOfNamedFile(run, variant);
         return KnownVariants.WhyNot(variant) is { } absent ? throw CommandException.Usage(absent) : variant;
     }
 
@@ -88,13 +89,38 @@ internal static class VariantOptions
         try
         {
             T result = work();
-            return variant.LoadFailure is null ? result : throw Unloadable();
+            RequireUsable(variant);
+            return result;
         }
         catch (InvalidOperationException failure)
         {
-            throw variant.LoadFailure is null ? CommandException.Failed(failure.Message) : Unloadable();
+            RequireUsable(variant);
+            throw CommandException.Failed(failure.Message);
+        }
+    }
+
+    /// <exception cref="CommandException">A part of its code has turned out to be missing, or no run of it can be repeated.</exception>
+    public static void RequireUsable(CheckedVariant variant)
+    {
+        if (variant.LoadFailure is { } missing)
+        {
+            throw CommandException.Usage(VariantFiles.Failure(variant.File ?? variant.Class, missing).Message);
         }
 
-        CommandException Unloadable() => CommandException.Usage(VariantFiles.Failure(variant.File ?? variant.Class, variant.LoadFailure!).Message);
+        if (variant.Wavering is { } failure)
+        {
+            throw CommandException.Failed(failure.Message);
+        }
+    }
+
+    /// <summary>At the prompt, the variants of earlier commands are still loaded.</summary>
+    /// <exception cref="CommandException">The command names a file, and the variant is from another.</exception>
+    public static void RequireOfNamedFile(Invocation run, string? variant)
+    {
+        if (run.NamedVariants is not [] && KnownVariants.Find(variant)?.File is { } file
+            && !run.NamedVariants.Contains(KnownVariants.BareName(variant), StringComparer.Ordinal))
+        {
+            throw CommandException.Usage($"the variant '{variant}' is from {file}; this file has {string.Join(", ", run.NamedVariants)}");
+        }
     }
 }

@@ -81,6 +81,10 @@ public partial class RaftNode
             Wake();
             BeginTransfer(proposal: null, target);
         }
+        else if (_now - FindPeer(target)!.LastContact >= _options.ElectionTimeoutMin)
+        {
+            _variantMemory.Overruled ??= "a hand-over was put off, because it named a node that did not answer";
+        }
     }
 
     /// <summary>It comes before the message is handled, which may draw a timeout.</summary>
@@ -89,7 +93,10 @@ public partial class RaftNode
         if (_variantMemory is { } memory && message.From.IsMember)
         {
             memory.Take(message, _now);
-            memory.Timeouts = message is AppendEntries or InstallSnapshot && message.Term >= Term ? 0 : memory.Timeouts;
+            if (message is AppendEntries or InstallSnapshot && message.Term >= Term)
+            {
+                memory.Timeouts = 0;
+            }
         }
     }
 

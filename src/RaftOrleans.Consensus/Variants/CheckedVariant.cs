@@ -25,14 +25,14 @@ internal sealed class CheckedVariant
     /// <summary>The member that once gave two answers. No run can be repeated then, so every later question fails too.</summary>
     private volatile string? _wavering;
 
-    /// <param name="parameters">Those that were changed, as they follow its name.</param>
-    public CheckedVariant(RaftVariant variant, string parameters = "")
+    /// <param name="name">With the parameters that were changed; null for its own.</param>
+    public CheckedVariant(RaftVariant variant, string? name = null)
     {
         (_variant, Class) = (variant, variant.GetType().FullName!);
 
         // Until its name is known, an error names its class.
         Name = Class;
-        Name = Ask(nameof(RaftVariant.Name), () => variant.Name) + parameters;
+        Name = name ?? Ask(nameof(RaftVariant.Name), () => variant.Name);
         HasOwnTimeouts = IsOwn(variant.ElectionTimeout);
         HandsOver = IsOwn(variant.HandsOverTo);
         ChoosesLeaders = HandsOver || IsOwn(variant.Stands) || IsOwn(new Func<VariantNode, NodeId, bool>(variant.Votes))
@@ -70,8 +70,16 @@ internal sealed class CheckedVariant
     /// <summary>Whether a candidacy or a vote has depended on <see cref="VariantNode.WasHistoryRead"/>.</summary>
     public bool HasChosenByHistory { get; private set; }
 
+    /// <summary>Whether it has ever kept a node from standing or voting.</summary>
+    public bool HasDeclined { get; private set; }
+
     /// <summary>Why a part of its code could not be loaded when it was first needed, or null. That is no fault of its rules.</summary>
     public string? LoadFailure { get; private set; }
+
+    /// <summary>Null unless it has given two answers to one question.</summary>
+    public InvalidOperationException? Wavering => _wavering is { } member
+        ? Failure($"gave two answers in {member} for the same arguments, so it uses a clock, a field or its own random numbers")
+        : null;
 
     /// <summary>The same variant with the parameters of a name.</summary>
     /// <inheritdoc cref="VariantParameters.Apply" path="/exception"/>
@@ -79,13 +87,13 @@ internal sealed class CheckedVariant
     {
         if (!_copies.TryGetValue(name, out CheckedVariant? copy))
         {
-            RaftVariant changed = VariantParameters.Apply(_variant, name.Split(VariantParameters.Separator).Skip(1));
+            RaftVariant changed = VariantParameters.Apply(_variant, name.Split(VariantParameters.Separator)[1..]);
             if (_copies.Count > MaxKeptCopies)
             {
                 _copies.Clear();
             }
 
-            copy = _copies.GetOrAdd(name, new CheckedVariant(changed, name[Name.Length..]) { File = File });
+            copy = _copies.GetOrAdd(name, new CheckedVariant(changed, name) { File = File });
         }
 
         return copy;
@@ -137,6 +145,11 @@ internal sealed class CheckedVariant
             HasChosenByHistory = true;
         }
 
+        if (!answer)
+        {
+            HasDeclined = true;
+        }
+
         return answer;
     }
 
@@ -162,8 +175,6 @@ internal sealed class CheckedVariant
             throw Failure($"threw {error.GetType().Name} in {member}: {error.Message}", error);
         }
 
-        return _wavering is { } wavering
-            ? throw Failure($"gave two answers in {wavering} for the same arguments, so it uses a clock, a field or its own random numbers")
-            : answer;
+        return Wavering is { } failure ? throw failure : answer;
     }
 }

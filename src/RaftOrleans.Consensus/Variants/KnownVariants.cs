@@ -26,7 +26,9 @@ internal static class KnownVariants
 
     /// <summary>The name that the options hold for a name that a user has typed.</summary>
     public static string? Read(string? typed) =>
-        typed is null || typed.Equals(Standard, StringComparison.OrdinalIgnoreCase) ? null : typed.ToLowerInvariant();
+        typed is null || typed.Equals(Standard, StringComparison.OrdinalIgnoreCase)
+            ? null
+            : VariantParameters.Tidy(typed.ToLowerInvariant());
 
     /// <summary>Why a group cannot run with a variant; null if it can.</summary>
     public static string? WhyNot(string? name) => name is null ? null : Look(name).WhyNot;
@@ -78,7 +80,8 @@ internal static class KnownVariants
         {
             return (null, _known.IsEmpty
                 ? $"the variant '{bare}' is not loaded; name its file with --variants, or call its Register() in a test"
-                : $"the variant '{bare}' is not loaded; choose one of {string.Join(", ", Names)} or {Standard}");
+                : $"the variant '{bare}' is not loaded; choose one of {string.Join(", ", Names)} or {Standard}, "
+                    + "or name its file with --variants where the nodes run");
         }
 
         try

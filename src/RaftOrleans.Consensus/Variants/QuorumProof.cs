@@ -74,7 +74,7 @@ internal sealed record QuorumProof(IReadOnlyList<int>? Sizes, int Sets, IReadOnl
 
     private static int Count(int bits) => BitOperations.PopCount((uint)bits);
 
-    /// <summary>The sets with which groups begin come first, because their scenarios are shortest. A replaced node has a new name.</summary>
+    /// <summary>The sets with which groups begin come first, because their scenarios are shortest.</summary>
     private static IEnumerable<ImmutableArray<NodeId>> AllSets()
     {
         ImmutableArray<NodeId>[] first = [.. Enumerable.Range(1, MaxVoters).Select(First)];

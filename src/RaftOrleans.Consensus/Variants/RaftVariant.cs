@@ -10,7 +10,8 @@ namespace RaftOrleans.Consensus;
 /// that throws or changes its mind stops the node, with an error that names the variant. Its parameters are its public properties with
 /// a setter, if they are numbers, flags or a <see cref="RegionMap"/>.
 /// </remarks>
-[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)]
+[DynamicallyAccessedMembers(
+    DynamicallyAccessedMemberTypes.PublicProperties | DynamicallyAccessedMemberTypes.PublicParameterlessConstructor)]
 public abstract class RaftVariant
 {
     /// <summary>Its name in commands and files: 1 to 48 lowercase letters, digits or hyphens, and not <c>standard</c>.</summary>
@@ -60,5 +61,6 @@ public abstract class RaftVariant
     /// <inheritdoc cref="Register" path="/exception"/>
     public RaftOptions ApplyTo(RaftOptions options) => options with { Variant = KnownVariants.Add(this).FullName };
 
-    internal RaftVariant Copy() => (RaftVariant)MemberwiseClone();
+    /// <summary>A clone would share the delegates and caches that know this instance, so it is the second choice.</summary>
+    internal RaftVariant CreateAnother() => (RaftVariant)(GetType().GetConstructor([])?.Invoke(null) ?? MemberwiseClone());
 }

@@ -25,12 +25,28 @@ internal static class VariantParameters
     public static string Format(string name, object value) =>
         string.Create(CultureInfo.InvariantCulture, $"{Separator}{name}={value}").ToLowerInvariant();
 
-    /// <summary>A copy with other values. Of two for one parameter, the last counts.</summary>
-    /// <exception cref="FormatException">A name or a value is wrong. The message completes a sentence about the variant.</exception>
-    public static RaftVariant Apply(RaftVariant variant, IEnumerable<string> settings)
+    /// <summary>The same name with each parameter once, and in order. Of two values, the last counts.</summary>
+    public static string Tidy(string name)
     {
-        RaftVariant copy = variant.Copy();
+        string[] parts = name.Split(Separator);
+        IEnumerable<string> settings = parts.Skip(1).Reverse().DistinctBy(KeyOf).OrderBy(KeyOf, StringComparer.Ordinal);
+        return string.Join(Separator, settings.Prepend(parts[0]));
+    }
+
+    public static string KeyOf(string setting) => setting.Split('=')[0];
+
+    /// <summary>Another instance with these values, or the same if it has them.</summary>
+    /// <exception cref="FormatException">A name or a value is wrong. The message completes a sentence about the variant.</exception>
+    public static RaftVariant Apply(RaftVariant variant, string[] settings)
+    {
+        if (!settings.Except(Of(variant).Select(static one => Format(one.Name, one.Value)[1..]), StringComparer.Ordinal).Any())
+        {
+            return variant;
+        }
+
+        RaftVariant copy = variant.CreateAnother();
         PropertyInfo[] all = [.. PropertiesOf(variant)];
+        Array.ForEach(all, property => property.SetValue(copy, property.GetValue(variant)));
         foreach (string[] setting in settings.Select(static text => text.Split('=', 2)))
         {
             PropertyInfo property = Array.Find(all, one => NameOf(one) == setting[0]) ?? throw new FormatException(

@@ -20,6 +20,9 @@ internal sealed record StudyRow(
     /// <summary>The hints that a single run would print.</summary>
     public IReadOnlyList<StepHint> Hints { get; init; } = [];
 
+    /// <summary>The property that the run has violated, with the facts; or null.</summary>
+    public string? Violation { get; init; }
+
     /// <summary>The line that the reason is about; null if no step has failed.</summary>
     public int? FailedLine { get; init; }
 
@@ -54,6 +57,7 @@ internal sealed record StudyRow(
         return new StudyRow(place, variant, run.Seed, result, holds, run.Measures, reason is null ? null : Excerpt.Of(reason, MaxReason))
         {
             FailedLine = failed?.Line,
+            Violation = isSafe ? null : Excerpt.Of((run.Violation?.Words ?? failure ?? "").ReplaceLineEndings(" "), MaxReason),
             Hints = [.. run.Timeline.Where(step => step.Hint is not null).Select(step => new StepHint(step.Line, step.Hint!)).Distinct()],
         };
     }

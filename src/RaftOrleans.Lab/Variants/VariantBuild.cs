@@ -14,7 +14,8 @@ internal static class VariantBuild
         "-p:ImportDirectoryBuildTargets=false", "-p:ImportDirectoryPackagesProps=false",
     ];
 
-    public static bool IsSource(string path) => Directory.Exists(path) || IsLoneFile(path) || path.EndsWith("proj", StringComparison.Ordinal);
+    public static bool IsSource(string path) =>
+        Directory.Exists(path) || IsLoneFile(path) || path.EndsWith("proj", StringComparison.Ordinal);
 
     /// <param name="errors">Gets the output if the build fails.</param>
     /// <returns>The path of the assembly.</returns>
@@ -30,6 +31,9 @@ internal static class VariantBuild
             string[] words =
             [
                 "build", path, "--disable-build-servers", "--verbosity", "quiet", "-p:CopyLocalLockFileAssemblies=true",
+
+                // An output that is always missing makes it compile. It would otherwise miss a changed file with an old date.
+                $"-p:NonExistentFile={Path.Combine(work.FullName, "missing")}",
                 .. IsLoneFile(path) ? [.. OfLoneFile, $"-p:CustomAfterMicrosoftCommonTargets={targets}"] : (string[])[],
                 "-target:Build", "-getProperty:TargetPath", $"-getResultOutputFile:{result}",
             ];
@@ -44,7 +48,8 @@ internal static class VariantBuild
         }
         catch (Win32Exception failure)
         {
-            throw new InvalidOperationException($"dotnet does not start ({failure.Message}); install the SDK, or name an assembly", failure);
+            throw new InvalidOperationException(
+                $"dotnet does not start ({failure.Message}); install the SDK, or name an assembly", failure);
         }
         finally
         {

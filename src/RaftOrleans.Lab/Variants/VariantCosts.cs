@@ -50,13 +50,25 @@ internal sealed record VariantCosts(int Nodes, RegionMap Regions, IReadOnlyList<
         ($$"""
          steps: [{{Elected}}, wait: 2s, measure, crash: leader, {{Elected}}, set: { key: x, value: 1, timeout: 1m }]
          """, [("failover (ms)", RunMeasure.Election)]),
+        ($$"""
+         workload: { rate: 1 }
+         steps: [{{Elected}}, wait: 2s, measure, wait: 15s]
+         """, [("elections in 15 calm seconds", RunMeasure.Elections)]),
     ];
 
     private static string Elected => "{ when: { leader: agreed }, within: 1m }";
 
+    /// <summary>The region of each node.</summary>
+    public string Places => string.Join('+', QuorumProof.First(Nodes).Select(Regions.Of));
+
     /// <summary>What the runs have said about the variant's hooks.</summary>
-    public IEnumerable<string> Hints => Rows.SelectMany(static row => row.Study.RowsOf(row.Changed, StudyPlan.Simulated))
-        .SelectMany(static run => run.Hints).Where(static hint => hint.Line == VariantHints.Line).Select(static hint => hint.Text);
+    public IEnumerable<string> Hints =>
+        OwnRuns.SelectMany(static run => run.Hints).Where(static hint => hint.Line == VariantHints.Line).Select(static hint => hint.Text);
+
+    /// <summary>The first violation in the variant's runs, or null.</summary>
+    public string? Violation => OwnRuns.Select(static run => run.Violation).FirstOrDefault(static words => words is not null);
+
+    private IEnumerable<StudyRow> OwnRuns => Rows.SelectMany(static row => row.Study.RowsOf(row.Changed, StudyPlan.Simulated));
 
     /// <summary>A size at which the variant differs from Raft, if its quorums ever do.</summary>
     public static int ChooseSize(CheckedVariant variant, QuorumProof proof)
@@ -100,7 +112,8 @@ internal sealed record VariantCosts(int Nodes, RegionMap Regions, IReadOnlyList<
             Task.FromResult(ScenarioRunner.RunSimulated(one.Scenario, new() { Seed = seed }, token));
     }
 
-    private static IEnumerable<RegionMap> MapsOf(CheckedVariant variant) => variant.Parameters.Select(static one => one.Value).OfType<RegionMap>();
+    private static IEnumerable<RegionMap> MapsOf(CheckedVariant variant) =>
+        variant.Parameters.Select(static one => one.Value).OfType<RegionMap>();
 
     /// <summary>The wait lets a leader hand over.</summary>
     private static string Steady(int reads) => $$"""

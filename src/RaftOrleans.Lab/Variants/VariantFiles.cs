@@ -23,9 +23,9 @@ internal static class VariantFiles
             string file = Path.Exists(path) ? Path.GetFullPath(path) : throw Failure(path, "there is no such file");
             string built = VariantBuild.IsSource(file) ? VariantBuild.Run(file, errors) : file;
             Assembly assembly = Builds.GetOrAdd(IdentityOf(built), _ => new OwnContext(built).LoadWhole());
-            Type[] classes = [.. assembly.GetExportedTypes().Where(static type => type.IsSubclassOf(typeof(RaftVariant)) && !type.IsAbstract)];
+            Type[] classes = Array.FindAll(assembly.GetTypes(), IsVariant);
             return classes is []
-                ? throw Failure(path, $"it has no public class that derives from {nameof(RaftVariant)}")
+                ? throw Failure(path, $"it has no class that derives from {nameof(RaftVariant)}")
                 : KnownVariants.AddFile(file, Array.ConvertAll(classes, type => Create(path, type)));
         }
         catch (BadImageFormatException)
@@ -33,7 +33,8 @@ internal static class VariantFiles
             throw Failure(path, "it is no .cs file, no project and no assembly of .NET");
         }
         catch (Exception failure) when (
-            failure is IOException or TypeLoadException or UnauthorizedAccessException or InvalidOperationException)
+            failure is IOException or TypeLoadException or ReflectionTypeLoadException or UnauthorizedAccessException
+                or InvalidOperationException)
         {
             throw Failure(path, failure.Message.Trim());
         }
@@ -41,6 +42,10 @@ internal static class VariantFiles
 
     public static LabException Failure(string path, string reason) =>
         new(LabFailure.Invalid, $"the variants of {path} cannot be loaded, because {reason}");
+
+    /// <summary>A class whose author has forgotten <c>public</c> counts too.</summary>
+    private static bool IsVariant(Type type) =>
+        type.IsSubclassOf(typeof(RaftVariant)) && !type.IsAbstract && (type.IsVisible || type.GetConstructor([]) is not null);
 
     /// <summary>A library of the variant may change alone.</summary>
     private static string IdentityOf(string file) => file + Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file))) + string.Concat(
@@ -80,7 +85,8 @@ internal static class VariantFiles
                 catch (FileNotFoundException missing)
                 {
                     throw new FileNotFoundException(
-                        $"its library {needed.Name} is not beside it; name its project instead, or set EnableDynamicLoading there", missing);
+                        $"its library {needed.Name} is not beside it; name its project instead, or set EnableDynamicLoading there",
+                        missing);
                 }
             }
 

@@ -20,6 +20,9 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
 
     public VariantCosts? Costs { get; init; }
 
+    /// <summary>How many runs the search would have made without its limit of time.</summary>
+    public long? WantedRuns { get; init; }
+
     public long Runs => Searches.Sum(static search => search.Totals.Runs);
 
     public SearchResult? Unsafe => Failures.FirstOrDefault(static run => !IsStuck(run));
@@ -30,6 +33,7 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
     {
         { Search: null } => new(false, [VerdictWords.Of(Proof)]),
         { Unsafe: { } run } => new(false, [VerdictWords.Of(Proof), Violates(run)]),
+        { Costs.Violation: { } words } => new(false, [VerdictWords.Of(Proof), $"in a run that measures its costs, {words}"]),
         _ => new(WhyNoVerdict is null ? true : null, [VerdictWords.Of(Proof), $"no violation in {Covered}", .. Remarks]),
     };
 
@@ -37,7 +41,7 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
     {
         { Stuck: { } run } => new(false, [Violates(run)]),
         { Safe.Holds: false } => new(null, ["an unsafe variant is not searched further"]),
-        _ => new(Safe.Holds, [$"the group served again after the faults in {Plural.Grouped(Search!.Totals.Runs, "run")}"]),
+        _ => new(Safe.Holds, [$"no group got stuck in {Plural.Grouped(Search!.Totals.Runs, "run")}"]),
     };
 
     /// <summary>For some sizes, those of the variant and of standard Raft.</summary>
@@ -55,7 +59,7 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
     };
 
     public string? CostsCovered => Costs is null ? null
-        : $"{Plural.Of(Costs.Nodes, "node")}, in one place and in the regions {Costs.Regions}; {VariantCosts.Setting}; "
+        : $"{Plural.Of(Costs.Nodes, "node")}, in one place and in the regions {Costs.Places}; {VariantCosts.Setting}; "
             + $"medians of {VariantCosts.Runs} runs with 95 % intervals";
 
     /// <summary>Null without a verdict.</summary>
@@ -64,9 +68,10 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
     /// <summary>Why a search without a violation says nothing; null if it does.</summary>
     public string? WhyNoVerdict => Search switch
     {
-        { Failures: [{ Plan.Options.Variant: null } run, ..] } => $"standard Raft itself fails with seed {run.Plan.Seed}; please report this",
-        { Failures: [] } => Search.Coverage.WhyNoVerdict(hasVariant: true),
-        _ => null,
+        { Failures: [{ Plan.Options.Variant: null } run, ..] } =>
+            $"standard Raft itself fails with seed {run.Plan.Seed}; please report this",
+        null => null,
+        _ => Search.Coverage.Beside(SafetySearch?.Coverage ?? new()).WhyNoVerdict(hasVariant: true, Proof.Sizes),
     };
 
     public string Conclusion => $"{KnownVariants.BareName(Variant.Name)} " + this switch
@@ -83,13 +88,17 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
         Searches.SelectMany(static search => search.Failures).Where(static run => run.Plan.Options.Variant is not null);
 
     private string Covered => string.Join(
-        ", and in ", Searches.Select(static search => $"{VerdictWords.Of(search.Coverage, search.Totals.Runs)} from seed {search.FirstSeed}"));
+        ", and in ",
+        Searches.Select(static search => $"{VerdictWords.Of(search.Coverage, search.Totals.Runs)} from seed {search.FirstSeed}"));
 
     private IEnumerable<string> Remarks =>
     [
         .. Searches.SelectMany(static search => VerdictWords.Remarks(search.Coverage)).Union(Costs?.Hints ?? [], StringComparer.Ordinal),
         .. Searches.Sum(static search => search.Unjudged) is > 0 and var hard
             ? [$"{Plural.Of(hard, "history")} could not be checked within the limits"]
+            : (string[])[],
+        .. Runs < WantedRuns && !Failures.Any()
+            ? [$"the time has ended the search early; --runs {WantedRuns} without --time makes all runs"]
             : (string[])[],
     ];
 
@@ -106,14 +115,17 @@ internal sealed record VariantVerdict(CheckedVariant Variant, QuorumProof Proof)
         }
 
         SwarmReport first = Run(search);
-        verdict = verdict with { Search = first };
-        if (verdict.Stuck is not null && search.Runs - first.Totals.Runs is not <= 0)
+        verdict = verdict with { Search = first, WantedRuns = search.Time is null ? null : search.Runs };
+        if (verdict.Stuck is { Plan.Seed: var stuck })
         {
-            SafetyProperty[] safety = [.. Enum.GetValues<SafetyProperty>().Where(static one => one != SafetyProperty.Liveness)];
-            verdict = verdict with
+            SwarmSearchOptions rest = search with
             {
-                SafetySearch = Run(search with { FirstSeed = first.NextSeed, Runs = search.Runs - first.Totals.Runs, Properties = safety }),
+                FirstSeed = stuck + 1,
+                Runs = search.Runs - (stuck + 1 - search.FirstSeed),
+                Time = search.Time - first.Totals.Elapsed,
+                Properties = [.. Enum.GetValues<SafetyProperty>().Where(static one => one != SafetyProperty.Liveness)],
             };
+            verdict = verdict with { SafetySearch = rest is { Runs: <= 0 } or { Time.Ticks: <= 0 } ? null : Run(rest) };
         }
 
         cancellation.ThrowIfCancellationRequested();

@@ -41,7 +41,12 @@ internal static class VerdictReport
         verdict.Holds,
         verdict.Conclusion,
         Safe = new { verdict.Safe.Holds, verdict.Safe.Lines },
-        Live = new { verdict.Live.Holds, verdict.Live.Lines, Crashes = verdict.Crashes.Select(static one => new { one.Own, one.Standard }) },
+        Live = new
+        {
+            verdict.Live.Holds,
+            verdict.Live.Lines,
+            Crashes = verdict.Crashes.Select(static one => new { one.Own, one.Standard }),
+        },
         Quorums = Document(verdict.Proof),
         Searches = verdict.Searches.Select(static search => new
         {
@@ -65,7 +70,8 @@ internal static class VerdictReport
 
     public static string Html(VariantVerdict verdict, string command)
     {
-        HtmlPage page = new($"The verdict on {verdict.Variant.Name}", Prose.Sentences($"it concerns {VerdictWords.Subject(verdict.Variant)}"));
+        HtmlPage page =
+            new($"The verdict on {verdict.Variant.Name}", Prose.Sentences($"it concerns {VerdictWords.Subject(verdict.Variant)}"));
         page.Banner(verdict.Conclusion, verdict.Holds switch { true => HtmlTone.Good, false => HtmlTone.Bad, null => HtmlTone.Unsure });
         AddAnswer("Safe?", verdict.Safe);
         AddAnswer("Live?", verdict.Live);
@@ -82,7 +88,8 @@ internal static class VerdictReport
 
         return page.Section("Command").Code(command).ToString();
 
-        void AddAnswer(string question, VerdictAnswer answer) => page.Section(question).Paragraph(Prose.Sentences([answer.Word, .. answer.Lines]));
+        void AddAnswer(string question, VerdictAnswer answer) =>
+            page.Section(question).Paragraph(Prose.Sentences([answer.Word, .. answer.Lines]));
 
         void AddTable(string[] header, IEnumerable<string[]> rows) => page.Table(
             [.. header.Select(HtmlColumn.FromString)], rows.Select(static HtmlCell[] (row) => [.. row.Select(HtmlCell.FromString)]));

@@ -42,12 +42,24 @@ internal sealed record SearchCoverage
         };
     }
 
+    /// <summary>What this and another search have covered together, as far as <see cref="WhyNoVerdict"/> needs it.</summary>
+    public SearchCoverage Beside(SearchCoverage other) => new()
+    {
+        Sizes = Sizes.Union(other.Sizes),
+        DifferingSizes = DifferingSizes.Union(other.DifferingSizes),
+        Service = Service + other.Service,
+    };
+
     /// <summary>Why runs without a violation say nothing; null if they do.</summary>
-    public string? WhyNoVerdict(bool hasVariant) => this switch
+    /// <param name="asked">The sizes that the user has named, or null.</param>
+    public string? WhyNoVerdict(bool hasVariant, IReadOnlyList<int>? asked = null) => this switch
     {
         { Sizes.IsEmpty: true } => "no run was made",
         { Service.Answered: 0 } => "no call was answered",
         { DifferingSizes.IsEmpty: true } when hasVariant => "the variant never differed from standard Raft in these runs",
+        _ when asked?.Except(Sizes).ToArray() is [var size, ..] => $"no run had {Plural.Of(size, "node")}",
+        _ when hasVariant && asked?.Except(DifferingSizes).ToArray() is [var size, ..] =>
+            $"with {Plural.Of(size, "node")}, the variant never differed from standard Raft",
         _ => null,
     };
 }

@@ -170,7 +170,7 @@ public sealed record SwarmSearchOptions
     /// <summary>The name of the nodes' variant, or null.</summary>
     internal string? Variant { get; init; }
 
-    /// <summary>The numbers of nodes, with which the seeds take turns; null to draw them. No drawn fault then changes the members.</summary>
+    /// <summary>The numbers of nodes, with which the seeds take turns; null to draw them. Only named faults change them.</summary>
     internal IReadOnlyList<int>? Sizes { get; init; }
 
     /// <summary>The kinds of faults of every run, within Raft's model or beyond it; null to draw them from each seed.</summary>

@@ -27,6 +27,7 @@ public sealed class JudgeCommandTests : IDisposable
         Assert.Contains("edited holds", await File.ReadAllTextAsync(safe.GetProperty("files")[0].GetString()!), StringComparison.Ordinal);
 
         await WriteAsync("edited", $"public override bool Commits{Sets} => nodes.Count > 0;");
+        File.SetLastWriteTimeUtc(file, DateTime.UnixEpoch);
         JsonElement broken = (await JudgeAsync(file, "--json")).EndsWith(1).Json;
 
         Assert.NotEqual(safe.GetProperty("build").GetString(), broken.GetProperty("build").GetString());
@@ -37,7 +38,8 @@ public sealed class JudgeCommandTests : IDisposable
     [Fact]
     public async Task A_variant_without_candidates_is_safe_but_not_live()
     {
-        string file = await WriteAsync("idle", "public override bool Stands(VariantNode node) => node.Voters.Count != 2;");
+        string file = await WriteAsync(
+            "idle", "public override bool Stands(VariantNode node) => node.Voters.Count != 2 && node.Timeouts != 1;");
 
         Raft judge = (await JudgeAsync(file, "--runs", "4", "--nodes", "3,2")).EndsWith(1);
 
@@ -45,8 +47,53 @@ public sealed class JudgeCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_variant_that_changes_nothing_has_no_verdict() => Assert.Contains(
-        "never differed", (await JudgeAsync(await WriteAsync("plain", ""), "--runs", "2")).EndsWith(4).Out, StringComparison.Ordinal);
+    public async Task A_failure_in_the_runs_of_the_costs_counts()
+    {
+        string file = await WriteAsync("fragile", """
+            public override bool Stands(VariantNode node) =>
+                node.Options.ElectionTimeoutMin.TotalSeconds == 1 ? throw new Exception("too slow") : node.Timeouts != 1;
+            """);
+
+        Assert.Matches(@"(?s)Safe\? no\s.*too slow", (await JudgeAsync(file, "--runs", "1")).EndsWith(1).Out);
+    }
+
+    [Fact]
+    public async Task A_variant_with_a_changing_field_gets_an_error_and_no_file_to_replay()
+    {
+        string file = await WriteAsync("counter", """
+            private int _calls;
+            public override bool Stands(VariantNode node) => Interlocked.Increment(ref _calls) % 7 != 0;
+            """);
+
+        Raft judge = (await JudgeAsync(file, "--runs", "5")).EndsWith(1);
+
+        Assert.Contains("'counter' gave two answers in Stands", judge.Error, StringComparison.Ordinal);
+        Assert.Equal([file], Directory.GetFiles(_folder));
+    }
+
+    [Fact]
+    public async Task Endless_hand_overs_are_a_cost()
+    {
+        string file = await WriteAsync(
+            "restless", "public override NodeId? HandsOverTo(VariantNode node) => node.Voters.FirstOrDefault(one => one != node.Id);");
+
+        Raft judge = await JudgeAsync(file, "--runs", "1", "--nodes", "3");
+
+        Assert.Matches(@"one place +elections in 15 calm seconds .* worse", judge.Out);
+    }
+
+    [Fact]
+    public async Task A_variant_that_changes_nothing_has_no_verdict_and_a_search_says_when_its_time_has_ended_it()
+    {
+        string file = await WriteAsync("plain", "");
+
+        Raft whole = (await JudgeAsync(file, "--runs", "2")).EndsWith(4);
+        Raft cut = (await JudgeAsync(file, "--runs", "100000", "--time", "1ms")).EndsWith(4);
+
+        Assert.Contains("never differed", whole.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("ended the search early", whole.Out, StringComparison.Ordinal);
+        Assert.Contains("ended the search early", cut.Out, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task The_errors_of_the_compiler_come_as_they_are() => Assert.Matches(
@@ -57,9 +104,12 @@ public sealed class JudgeCommandTests : IDisposable
     [MemberData(nameof(SampleFiles))]
     public async Task A_sample_has_the_verdict_of_its_readme(string file)
     {
-        string row = File.ReadLines(Path.Combine(Samples, "README.md")).Single(line => line.Contains($"]({file})", StringComparison.Ordinal));
+        string row =
+            File.ReadLines(Path.Combine(Samples, "README.md")).Single(line => line.Contains($"]({file})", StringComparison.Ordinal));
 
-        (await JudgeAsync(Path.Combine(Samples, file), "--runs", "300")).EndsWith(row.Contains("| holds |", StringComparison.Ordinal) ? 0 : 1);
+        Raft judge = await JudgeAsync(Path.Combine(Samples, file), "--runs", "300");
+
+        judge.EndsWith(row.Contains("| holds |", StringComparison.Ordinal) ? 0 : 1);
     }
 
     private Task<Raft> JudgeAsync(string file, params string[] words) =>

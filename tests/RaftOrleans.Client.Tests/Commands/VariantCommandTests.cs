@@ -88,7 +88,8 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
         JsonElement runs = (await RunAsync(["scenario", "run", Sample("crash"), .. study])).EndsWith(0).Json.GetProperty("runs");
 
-        Assert.InRange(runs.EnumerateArray().Select(static run => run.GetProperty("election_ms").GetDouble()).Order().ElementAt(5), least, most);
+        double[] times = [.. runs.EnumerateArray().Select(static run => run.GetProperty("election_ms").GetDouble()).Order()];
+        Assert.InRange(times[times.Length / 2], least, most);
     }
 
     [Fact]
@@ -114,6 +115,8 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     [Theory]
     [InlineData("fuzz --variant flexible-quorums --nodes 3 --runs 2", "never differed from standard Raft")]
     [InlineData("explore --variant flexible-quorums --terms 1 --writes 0 --crashes 0", "does not differ from standard Raft")]
+    [InlineData("fuzz --variant flexible-quorums --nodes 3,4 --runs 4", "with 3 nodes, the variant never differed")]
+    [InlineData("fuzz --variant flexible-quorums --nodes 2,4 --runs 1", "no run had 2 nodes")]
     [InlineData("explore --variant witness --nodes 3", "no hand-overs")]
     public async Task A_search_that_has_not_tried_its_variant_gives_no_verdict(string command, string words)
     {
@@ -123,13 +126,27 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     }
 
     [Fact]
+    public async Task An_exploration_without_a_leader_gives_no_verdict()
+    {
+        new Shy().Register();
+
+        Assert.Matches("no entry was committed", (await RunAsync("explore", "--variant", "shy")).EndsWith(4).Out);
+    }
+
+    [Fact]
+    public async Task A_parameter_without_a_variant_is_refused() =>
+        (await Raft.RunAsync(new RunOptions(null), "scenario", "run", Sample("crash"), "--vary", "variant.commit=1,2"))
+            .EndsWith(2).Says("none runs");
+
+    [Fact]
     public async Task Two_sites_that_both_elect_give_two_leaders_on_grains()
     {
         string file = Path.Combine(_folder, "found.yaml");
 
         (await RunAsync("fuzz", "--variant", "quorum-sizes:commit=4:elect=2", "--scenario", file)).EndsWith(1);
 
-        Assert.Equal("ElectionSafety", (await new LiveScenario(host.Lab, ScenarioFile.Load(file), new()).RunAsync(default)).Violation?.Property);
+        ScenarioResult onGrains = await new LiveScenario(host.Lab, ScenarioFile.Load(file), new()).RunAsync(default);
+        Assert.Equal("ElectionSafety", onGrains.Violation?.Property);
     }
 
     [Fact]
@@ -153,6 +170,7 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     [InlineData("fuzz", "choose one with --variant")]
     [InlineData("scenario run leader-crash", "choose one with --variant")]
     [InlineData("fuzz --variant quorum-sizes:commit=x", "needs a whole number")]
+    [InlineData("scenario run leader-crash --variant quorum-sizes:commit=1 --set commit=2", "is set in its name and in")]
     [InlineData("fuzz --variant quorum-sizes --nodes 3,12", "from 1 to 11")]
     [InlineData("fuzz --variant flexible-quorums --break 2", "cannot be combined with --break")]
     [InlineData("scenario run leader-crash --variant absent", "'absent' is not loaded")]
@@ -166,7 +184,7 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
 
         (await LoadAsync(Path.Combine(_folder, "absent.dll"))).Says("there is no such file");
         (await LoadAsync(text)).Says("no assembly of .NET");
-        (await LoadAsync(typeof(Scenario).Assembly.Location)).Says("no public class that derives from RaftVariant");
+        (await LoadAsync(typeof(Scenario).Assembly.Location)).Says("no class that derives from RaftVariant");
 
         static async Task<Raft> LoadAsync(string file) =>
             (await Raft.RunAsync(new RunOptions(null), "fuzz", "--variants", file)).EndsWith(2);
@@ -241,6 +259,13 @@ public sealed class VariantCommandTests(GrainHost host) : IDisposable
     private static string Sample(string name) => Path.Combine(RepositoryTop.Find(), "samples", "Variants", $"{name}.yaml");
 
     private static Task<Raft> RunAsync(params string[] words) => Raft.RunAsync(new RunOptions(null), [.. words, "--variants", Library]);
+
+    private sealed class Shy : RaftVariant
+    {
+        public override string Name => "shy";
+
+        public override bool Stands(VariantNode node) => false;
+    }
 
     /// <summary>It differs from Raft only for one number of voters.</summary>
     private sealed class Odd(string name, int size, int needed) : RaftVariant

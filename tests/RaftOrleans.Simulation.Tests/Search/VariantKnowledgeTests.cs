@@ -88,9 +88,21 @@ public sealed class VariantKnowledgeTests
     }
 
     [Fact]
+    public void A_parameter_reaches_the_delegates_of_a_variant_and_leaves_its_name()
+    {
+        new Capturing().Register();
+
+        CheckedVariant changed = KnownVariants.Find(KnownVariants.Read("copies-2:Copies=3:copies=1"))!;
+
+        Assert.Equal("copies-2:copies=1", changed.Name);
+        Assert.NotNull(QuorumProof.Of(changed, [4]).Gap);
+    }
+
+    [Fact]
     public void Two_groups_keep_the_parameters_of_their_own_instances()
     {
-        RaftOptions[] options = [new Heir { Number = 2 }.ApplyTo(RaftOptions.Default), new Heir { Number = 3 }.ApplyTo(RaftOptions.Default)];
+        RaftOptions[] options =
+            [new Heir { Number = 2 }.ApplyTo(RaftOptions.Default), new Heir { Number = 3 }.ApplyTo(RaftOptions.Default)];
         SimulatedGroup[] groups = Array.ConvertAll(options, one => _world.CreateGroup(new() { Options = one }));
 
         _world.RunUntil(Ample);
@@ -170,6 +182,19 @@ public sealed class VariantKnowledgeTests
         public int Number { get; init; }
 
         public override NodeId? HandsOverTo(VariantNode node) => NodeId.Of(Number);
+    }
+
+    private sealed class Capturing : RaftVariant
+    {
+        private readonly Func<int, bool> _isEnough;
+
+        public Capturing() => _isEnough = copies => copies >= Copies;
+
+        public override string Name => $"copies-{Copies}";
+
+        public int Copies { get; init; } = 2;
+
+        public override bool Commits(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters) => _isEnough(nodes.Count);
     }
 
     private sealed class Tenfold : RaftVariant

@@ -36,7 +36,12 @@ internal static class ScenarioVariant
                                     select VariantParameters.Format(entry.Key.Text, (entry.Value as YamlText)?.Text ?? "");
         string bare = KnownVariants.BareName(named);
         string variant = string.Concat([bare, .. regions, named[bare.Length..], .. given]);
-        if (KnownVariants.WhyNot(variant) is { } wrong)
+        string? twice = given.Select(static setting => VariantParameters.KeyOf(setting[1..]))
+            .Intersect(named.Split(VariantParameters.Separator).Skip(1).Select(VariantParameters.KeyOf)).FirstOrDefault();
+        string? wrong = twice is null
+            ? KnownVariants.WhyNot(variant)
+            : $"'{twice}' is set in its name and in {ParametersKey}; change it with {Prefix}{twice}";
+        if (wrong is not null)
         {
             problems.Add(map["variant"]!, "group.variant", $"cannot be used, because {wrong}");
             return null;
@@ -44,6 +49,8 @@ internal static class ScenarioVariant
 
         return variant;
     }
+
+    public static bool IsParameter(ScenarioSetting setting) => setting.Section == $"group.{ParametersKey}";
 
     /// <summary>The setting of a parameter. One of a loaded variant needs no prefix.</summary>
     public static ScenarioSetting? FindSetting(string name)

@@ -29,6 +29,8 @@ internal sealed record RunMeasure(string Name, string Noun, string Unit, string 
     public static RunMeasure ReadP50 { get; } =
         new("read_p50_ms", "read latency", "ms", "Median latency of reads", static run => Latency(run.ReadP50Ms, run.HasFailedReads));
 
+    public static RunMeasure Elections { get; } = new("elections", "number of elections", "", "Elections won", static run => run.Elections);
+
     /// <summary>In the order of the columns, to which new ones are only appended.</summary>
     public static IReadOnlyList<RunMeasure> All { get; } =
     [
@@ -39,7 +41,7 @@ internal sealed record RunMeasure(string Name, string Noun, string Unit, string 
         new(
             "write_p99_ms", "p99 write latency", "ms", "99th percentile of the latency of writes",
             static run => Latency(run.WriteP99Ms, run.HasFailedWrites)),
-        new("elections", "number of elections", "", "Elections won", static run => run.Elections),
+        Elections,
         new("messages", "number of messages", "", "Messages between nodes", static run => run.Messages),
         Throughput,
         new("failed", "unanswered share", "", "Share of requests that were unanswered or refused", static run => run.Failed)

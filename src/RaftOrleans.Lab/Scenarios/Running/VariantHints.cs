@@ -22,7 +22,7 @@ internal static class VariantHints
 
         return group.Nodes <= QuorumProof.MaxVoters && !run.Scenario.Steps.Any(static step => step.Action is ScenarioAction.Members)
             && QuorumProof.Of(variant, [group.Nodes]).OwnSizes is []
-                ? [$"with {Plural.Of(group.Nodes, "node")}, the variant is standard Raft, so this run says nothing about it"]
+                ? [$"with {Plural.Of(group.Nodes, "node")}, the variant is standard Raft, so this run says nothing about '{variant.Name}'"]
                 : [];
     }
 }
