@@ -35,7 +35,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
         List<string> errors = [.. plan.Errors];
         List<string> warnings = [.. plan.Warnings, .. _start.Warnings, .. SiloIdentity.FindConflicts(plan.Options, services), .. MessageSize.FindConflicts(services)];
         warnings.AddRange(_start.LateWarnings.SelectMany(find => find(services)).Distinct(StringComparer.Ordinal));
-        bool isTest = plan.Wishes.TestCluster || registered.Any(IsOfTestHost);
+        bool isTest = plan.Wishes.TestCluster || TestHosts.IsIn(registered);
         AskedProvider.Check(registered, services, isTest || plan.Options.AllowReplacedProviders, errors, warnings);
         if (plan is { HasNodes: true, Wishes: { TestCluster: false, Files: null } } && services.GetService<IConfiguration>() is { } configuration)
         {
@@ -63,12 +63,6 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
             LogClusterId(SettingNames.ClusterName);
         }
     }
-
-    /// <summary>Whether Orleans' TestingHost or the test server of ASP.NET Core has registered a service.</summary>
-    public static bool IsOfTestHost(ServiceDescriptor service) =>
-        service.ServiceType.Namespace == "Orleans.Runtime.TestHooks"
-        || (!service.IsKeyedService && (service.ImplementationType ?? service.ImplementationFactory?.Method.DeclaringType)?.Namespace
-            is "Microsoft.AspNetCore.TestHost" or "Microsoft.AspNetCore.Mvc.Testing");
 
     private void FindUnread(IConfiguration configuration, List<string> errors, List<string> warnings)
     {

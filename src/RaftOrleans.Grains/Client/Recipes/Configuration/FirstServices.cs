@@ -60,7 +60,7 @@ internal sealed class FirstServices(IServiceProvider provider, IServiceCollectio
     }
 
     /// <exception cref="InvalidOperationException">The host has created its services already.</exception>
-    public Task StartAsync(CancellationToken cancellationToken) => _start ??= registered.Any(StartCheck.IsOfTestHost)
+    public Task StartAsync(CancellationToken cancellationToken) => _start ??= TestHosts.IsIn(registered)
         ? StartAllAsync(cancellationToken)
         : throw new InvalidOperationException(
             "The hosted services were created without the shared configuration, because a later line has replaced the host's lifetime."
