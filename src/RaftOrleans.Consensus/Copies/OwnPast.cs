@@ -14,6 +14,9 @@ internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
 
     public long LastReplayed { get; private set; } = lastReplayed;
 
+    /// <summary>The snapshot from which the node has started. It hands on that result, and not the commands that led to it.</summary>
+    public long FirstSnapshot { get; init; }
+
     /// <summary>Whether the group has compared its copies after <see cref="LastReplayed"/>.</summary>
     public bool IsReplayCompared { get; private set; } = lastReplayed == 0;
 
@@ -26,7 +29,10 @@ internal sealed class OwnPast(bool savesEachDigest, long lastReplayed)
     /// <summary>The entry that the snapshot of the stop must cover.</summary>
     public long StopFloor { get; set; }
 
-    /// <summary>The last command of the log when the host began to stop; null before.</summary>
+    /// <summary>The request by which a stopping follower has asked for the commit index, and the answer; null until that comes.</summary>
+    public (NodeId Leader, long Request, long? Commit) StopQuestion { get; set; }
+
+    /// <summary>The last command of the log when the node stopped taking commands; null before.</summary>
     public long? StopIndex { get; set; }
 
     /// <summary>The write that hands the snapshot of the stop to the host; null until that is taken.</summary>

@@ -34,6 +34,11 @@ public partial class RaftNode
             _isHeartbeatDue = true;
         }
 
+        if (waitsForCommit && _past.StopIndex is null && !TryCatchUpForStop(_past))
+        {
+            return null;
+        }
+
         long last = _past.StopIndex ??= FindLastCommand();
         _past.StopFloor = waitsForCommit ? last : Math.Min(last, CommitIndex);
         if (SnapshotIndex < _past.StopFloor)
@@ -46,9 +51,27 @@ public partial class RaftNode
         return _storage.DurableTicket < _past.StopTicket ? null : SnapshotIndex >= last;
     }
 
+    /// <summary>Follower: asks what is committed. A command that it lacks at its stop would meet the handlers of its next build.</summary>
+    /// <returns>Whether it has those commands, or has nobody to ask.</returns>
+    private bool TryCatchUpForStop(OwnPast past)
+    {
+        if (Role != Role.Follower || Leader.IsNone || PresenceOf(Leader) == ServerPresence.Absent)
+        {
+            return true;
+        }
+
+        if (past.StopQuestion.Leader != Leader)
+        {
+            past.StopQuestion = (Leader, ++_lastReadRequest, null);
+            SendAfter(_storage.HardStateTicket, new ReadIndexRequest(Id, Leader, Term, _lastReadRequest));
+        }
+
+        return CommitIndex >= past.StopQuestion.Commit;
+    }
+
     private void GuardPast()
     {
-        _past = new OwnPast(IsCodeEdited, lastReplayed: FindLastCommand());
+        _past = new OwnPast(IsCodeEdited, lastReplayed: FindLastCommand()) { FirstSnapshot = SnapshotIndex };
         if (FindLast(RecordedDigest.IsIn) is { } entry)
         {
             _past.Note(entry, LastApplied + 1);
@@ -133,7 +156,7 @@ public partial class RaftNode
     /// <returns>Whether the member must wait for that snapshot.</returns>
     private bool WaitsForFirstSnapshot(Progress peer)
     {
-        if (_past is null || peer is not { NextIndex: 1, State: ProgressState.Probe })
+        if (_past is null || peer is not { NextIndex: 1, State: not ProgressState.Snapshot })
         {
             return false;
         }

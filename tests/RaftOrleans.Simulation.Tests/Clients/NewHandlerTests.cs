@@ -129,17 +129,83 @@ public sealed class NewHandlerTests
         Assert.Equal(150, await till.AskAsync(new Balance()));
     });
 
-    [Fact]
-    public void A_new_member_with_another_fee_starts_from_a_snapshot() => Run(3, async (lab, group, _) =>
+    /// <summary>A paused leader finds the member's first answer beside a read, which needs a heartbeat before that snapshot.</summary>
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public void A_new_member_with_another_fee_starts_from_a_snapshot(bool pauses, bool compacts) => Run(3, async (lab, group, till) =>
     {
+        NodeId leader = (await group.GetStatusAsync()).Leader;
+        if (compacts)
+        {
+            await GroupOptions.ChangeAsync(group, [new(nameof(RaftOptions.SnapshotTrailing), "0")], CancellationToken.None);
+            await group.TakeSnapshotAsync(leader);
+        }
+
+        await till.SendAsync(new Pay(10));
         _build = static () => new TypedMachine<Dear.Till>();
         NodeId added = await group.AddNodeAsync();
+        await group.PauseAsync(added);
         await group.RequestAsync(new MembershipRequest(new MembershipChange { Learners = [added] }));
+        await lab.DelayAsync(LibraryDefaults.Options.HeartbeatInterval);
+        if (pauses)
+        {
+            await group.PauseAsync(leader);
+        }
+
+        await group.ResumeAsync(added);
+        if (pauses)
+        {
+            Task<long> read = SumAsync(group, leader, ReadConsistency.Linearizable);
+            await lab.DelayAsync(LibraryDefaults.Options.HeartbeatInterval);
+            await group.ResumeAsync(leader);
+            await read;
+        }
+
         await lab.DelayAsync(Settle);
 
-        TypedModel<Cheap.Till> model = TypedModel<Cheap.Till>.Instance;
-        ReadAnswer answer = await group.ReadAsync(model.Encode(new Balance()), ReadConsistency.Stale, added);
-        Assert.Equal(120, model.ReadAnswer<long>(answer.Result));
+        Assert.Equal(132, await SumAsync(group, added));
+        Assert.All((await group.GetStatusAsync()).Nodes, static node => Assert.Equal(NodeHealth.Running, node.Health));
+    });
+
+    [Fact]
+    public void A_follower_that_lags_at_its_stop_first_gets_the_acknowledged_commands() => Run(3, async (lab, group, till) =>
+    {
+        NodeId leader = (await group.GetStatusAsync()).Leader;
+        SimulatedNode follower = lab.Groups[Group].Nodes.First(node => node.Id != leader);
+        await till.SendAsync(new Pay(10));
+        await group.PartitionAsync([[follower.Id]]);
+        await till.SendAsync(new Pay(10));
+        lab.Groups[Group].Heal();
+
+        while (follower.SavePast(waitsForCommit: true) is null)
+        {
+            await lab.DelayAsync(TimeSpan.FromMilliseconds(10));
+        }
+
+        await group.CrashAsync(follower.Id);
+        _build = static () => new TypedMachine<Dear.Till>();
+        await group.RestartAsync(follower.Id);
+        await lab.DelayAsync(Settle);
+
+        Assert.Equal(144, await SumAsync(group, follower.Id));
+    });
+
+    [Fact]
+    public void A_node_that_was_down_gets_a_snapshot_although_the_others_still_have_its_commands() => Run(3, async (lab, group, till) =>
+    {
+        NodeId leader = (await group.GetStatusAsync()).Leader;
+        NodeId[] nodes = [.. lab.Groups[Group].Nodes.Select(static node => node.Id).OrderBy(node => node == leader)];
+        await group.TakeSnapshotAsync(nodes[0]);
+        await group.CrashAsync(nodes[0]);
+        await till.SendAsync(new Pay(10));
+        await lab.DelayAsync(Settle);
+        await Task.WhenAll(nodes[1..].Select(node => group.TakeSnapshotAsync(node)));
+        await lab.DelayAsync(Settle);
+
+        Assert.All(await DeployAsync<Dear.Till>(lab, group), static node => Assert.Equal(NodeHealth.Running, node.Health));
+        Assert.Equal(132, await SumAsync(group, nodes[0]));
     });
 
     [Fact]
@@ -151,6 +217,12 @@ public sealed class NewHandlerTests
 
         Assert.Equal(last, (await group.GetStatusAsync()).Nodes[0].LastIndex);
     });
+
+    private static async Task<long> SumAsync(ILabGroup group, NodeId node, ReadConsistency consistency = ReadConsistency.Stale)
+    {
+        TypedModel<Cheap.Till> model = TypedModel<Cheap.Till>.Instance;
+        return model.ReadAnswer<long>((await group.ReadAsync(model.Encode(new Balance()), consistency, node)).Result);
+    }
 
     private void Run(int nodes, Func<SimulatedLab, ILabGroup, TypedGroup<Cheap.Till>, Task> test)
     {
