@@ -77,13 +77,14 @@ internal sealed class TraceFacts(IReadOnlyList<TraceStep> trace, int from, int t
             }
         }
 
-        return VotersOf(leader).All(voters => voters.Count(holders.Contains) > voters.Count / 2);
+        return VotersOf(leader, commit).All(voters => voters.Count(holders.Contains) > voters.Count / 2);
     }
 
-    /// <summary>The voters as a node knows them; two groups while it needs both.</summary>
-    public IReadOnlyList<IReadOnlyList<string>> VotersOf(string node)
+    /// <summary>The voters as a node knows them at an event, or else at the end; two groups while it needs both.</summary>
+    public IReadOnlyList<IReadOnlyList<string>> VotersOf(string node, TraceStep? at = null)
     {
-        string? members = Past.FirstOrDefault(step => step.Event == nameof(TraceKind.MembershipChanged) && $"{step.Node}" == node)?.Why;
+        string? members = (at is null ? Past : Before(at))
+            .FirstOrDefault(step => step.Event == nameof(TraceKind.MembershipChanged) && $"{step.Node}" == node)?.Why;
         return members is null
             ? [[.. trace.TakeWhile(static step => step.Event == TraceEvents.Start).Select(static step => $"{step.Node}")]]
             : [.. members.Replace("back to ", "", StringComparison.Ordinal).Replace(" together", "", StringComparison.Ordinal).Split(',')[0]
