@@ -69,7 +69,11 @@ public abstract class TypedGroupContract
         await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => till.SendAsync(new Pay(1))));
         GroupStatus after = await nodes.GetStatusAsync();
         long elections = after.Nodes.Max(static node => node.Term) - before.Nodes.Max(static node => node.Term);
-        Assert.InRange(after.Nodes.Max(static node => node.LastIndex) - before.Nodes.Max(static node => node.LastIndex), 20, 21 * (1 + elections));
+        NodeId longest = after.Nodes.MaxBy(static node => node.LastIndex)!.Id;
+        IReadOnlyList<LogLine> added = await nodes.ReadLogAsync(longest, before.Nodes.Max(static node => node.LastIndex) + 1, 100);
+
+        // The log also gets digests, as no-ops.
+        Assert.InRange(added.Count(static line => line.Kind != EntryKind.NoOp), 20, 20 * (1 + elections));
     });
 
     [Fact]
