@@ -120,8 +120,7 @@ internal sealed class SearchCommands : ICommandGroup
             throw CommandException.Usage("--break applies only to the built-in node, so it cannot be combined with --node");
         }
 
-        // Named faults may change the members of any size.
-        QuorumProof? proof = QuorumCheck.Decide(run, options.Variant, options.Faults is null ? options.Sizes : null);
+        QuorumProof? proof = QuorumCheck.Decide(run, options.Variant, SearchAccount.SizesToDecide(options));
         return Task.FromResult(proof?.Gap is not null && !options.KeepsGoing
             ? QuorumCheck.Fail(run, _scenario, options.Variant!, proof, directory)
             : Search(run, options, proof, nodes, cancellation));
@@ -163,7 +162,7 @@ internal sealed class SearchCommands : ICommandGroup
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
         return report.Failures.Count > 0 || proof?.Gap is not null ? ExitCode.Failed
-            : SearchTeller.WhyNoVerdict(report, options) is null ? ExitCode.Done
+            : new SearchAccount(options, report).WhyNoVerdict is null ? ExitCode.Done
             : ExitCode.Unknown;
     }
 

@@ -11,9 +11,7 @@ internal static class SearchTeller
         WithBar(terminal, "searching", bar => search(bar is null ? null : progress =>
         {
             bar.Value = 100 * Math.Max((double)progress.Runs / options.Runs ?? 0, progress.Elapsed / options.Time ?? 0);
-            bar.Description =
-                $"{Words.Count(progress.Runs, "run")}, {PerSecond(progress.Runs, progress.Elapsed):N0}/s, "
-                + $"{progress.Simulated.TotalSeconds:N0} s simulated";
+            bar.Description = SearchAccount.Progress(progress);
         }));
 
     /// <summary>Shrinks, with a progress bar on a terminal.</summary>
@@ -27,15 +25,10 @@ internal static class SearchTeller
 
     public static void PrintTotals(Terminal terminal, SwarmReport report, string? variant = null)
     {
-        SwarmProgress totals = report.Totals;
-        terminal.Line($"{Plural.Grouped(totals.Runs, "run")} from seed {report.FirstSeed} in {totals.Elapsed.TotalSeconds:N1} s: "
-            + $"{PerSecond(totals.Runs, totals.Elapsed):N0} runs/s, "
-            + $"{totals.Simulated.TotalSeconds:N0} s simulated, {totals.Simulated / totals.Elapsed:N0} times real time, "
-            + $"{PerSecond(totals.Deliveries, totals.Elapsed):N0} messages/s, {Plural.Grouped(report.Committed, "entry")} committed");
-        SearchCoverage sums = report.Coverage;
-        PrintSums(terminal, variant is null ? "the nodes" : variant, sums.Costs, variant is null ? null : sums.Service);
-        PrintSums(terminal, "standard Raft", sums.StandardCosts, sums.StandardService);
-        terminal.Line($"event log hash {FailingRun.HashText(report.EventHash)}");
+        foreach (string line in SearchAccount.Totals(report, variant))
+        {
+            terminal.Line(line);
+        }
     }
 
     public static void Tell(
@@ -48,11 +41,6 @@ internal static class SearchTeller
         bool hasUnsafeQuorums = false)
     {
         PrintTotals(terminal, report, options.Variant);
-        if (report.Unjudged > 0)
-        {
-            terminal.Line($"{Words.Count(report.Unjudged, "history")} could not be checked within the limits: linearizability is unknown");
-        }
-
         ViolationPrinter.PrintRule(terminal, options.Broken);
         foreach ((SearchResult result, FailingRun small, string file) in saved)
         {
@@ -64,11 +52,14 @@ internal static class SearchTeller
 
         if (saved.Count == 0)
         {
-            TellCoverage(terminal, report, options.Variant, node ?? (options.Broken is null ? "standard Raft" : "the broken node"));
-            string what = (options.Broken is { } broken ? $"'{broken.Name}' was not found" : "no property was violated")
-                + (hasUnsafeQuorums ? " in these runs, but the quorums are unsafe"
-                    : WhyNoVerdict(report, options) is { } why ? $", but that is no verdict, because {why}"
-                    : "");
+            SearchAccount account = new(options, report, hasUnsafeQuorums);
+            terminal.Line(Terminal.Clean(account.Searched(node)));
+            foreach (string remark in VerdictWords.Remarks(report.Coverage))
+            {
+                terminal.Wrapped(remark, "  ");
+            }
+
+            string what = account.Conclusion;
             terminal.Line($"{what}; continue with: {(options with { FirstSeed = report.NextSeed, Runs = null, Time = null }).ToCommand()}"
                 + variants + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
         }
@@ -92,7 +83,7 @@ internal static class SearchTeller
             report.Unjudged,
             report.Coverage.Sizes,
             report.Coverage.Service.Answered,
-            NoVerdict = saved.Count == 0 ? WhyNoVerdict(report, options) : null,
+            NoVerdict = saved.Count == 0 ? new SearchAccount(options, report).WhyNoVerdict : null,
             Sums = report.Coverage.Costs,
             options.Variant,
             KnownVariants.Find(options.Variant)?.Build,
@@ -166,38 +157,8 @@ internal static class SearchTeller
             : $"the event log hash is {hash}, but {recorded.EventHash} was recorded; the file or the program has changed since");
     }
 
-    public static string? WhyNoVerdict(SwarmReport report, SwarmSearchOptions options) =>
-        report.Coverage.WhyNoVerdict(options.Variant is not null, options.Sizes);
-
-    /// <param name="otherwise">What has run if no variant has.</param>
-    private static void TellCoverage(Terminal terminal, SwarmReport report, string? variant, string otherwise)
-    {
-        string subject = KnownVariants.Find(variant) is { } known ? VerdictWords.Subject(known) : otherwise;
-        terminal.Line(Terminal.Clean($"searched {subject} in {VerdictWords.Of(report.Coverage, report.Totals.Runs)}"));
-        foreach (string remark in VerdictWords.Remarks(report.Coverage))
-        {
-            terminal.Wrapped(remark, "  ");
-        }
-    }
-
     private static object Document(GroupService service) =>
         new { service.Committed, service.Answered, LeaderlessSeconds = service.Leaderless.TotalSeconds };
-
-    private static void PrintSums(Terminal terminal, string nodes, GroupCosts costs, GroupService? service)
-    {
-        // The messages of a user's node are opaque.
-        string details = $" with {Plural.Grouped(costs.Bytes, "byte")} of data, refused {Plural.Grouped(costs.Refusals, "append")}"
-            + $" and failed {Plural.Grouped(costs.FailedTransfers, "transfer")}";
-        if (costs.Messages > 0)
-        {
-            terminal.Line($"{nodes} used {Plural.Grouped(costs.Terms, "term")} and {Plural.Grouped(costs.Messages, "message")}"
-                + (costs.Bytes == 0 ? "" : details));
-            if (service is { } served)
-            {
-                terminal.Line($"  for that, it {VerdictWords.Of(served)}");
-            }
-        }
-    }
 
     private static object Document(Violation violation) => new
     {
@@ -247,8 +208,6 @@ internal static class SearchTeller
 
     private static Spectre.Console.Progress? BarOf(Terminal terminal) => terminal.Screen?.Progress().AutoClear(true)
         .Columns(new TaskDescriptionColumn(), new ProgressBarColumn { Width = 15 }, new ElapsedTimeColumn());
-
-    private static double PerSecond(long count, TimeSpan elapsed) => count / Math.Max(elapsed.TotalSeconds, 1e-9);
 }
 
 /// <summary>Says in words, and as a document, how known bugs were found.</summary>

@@ -12,10 +12,6 @@ internal static class SizesOption
     };
 
     /// <exception cref="CommandException">A size is invalid.</exception>
-    public static int[]? Read(Invocation run, Option<string?> option) => run.Get(option)?.Split(',', StringSplitOptions.TrimEntries)
-        .Select(text => ValueText.Whole(text) is >= 1 and <= QuorumProof.MaxVoters and long size
-            ? (int)size
-            : throw CommandException.Usage(
-                $"{option.Name} is '{run.Get(option)}'; it must be numbers from 1 to {QuorumProof.MaxVoters}, such as 3,5"))
-        .Distinct().ToArray();
+    public static int[]? Read(Invocation run, Option<string?> option) =>
+        run.Get(option) is { } text ? CommandException.AsUsage(() => SearchAccount.ReadSizes(option.Name, text)) : null;
 }
