@@ -32,9 +32,10 @@ public static class LinearizabilityChecker
             foreach (KeyLinearization key in open)
             {
                 key.Run(history.NullIsAbsent, options, budget, turn);
-                if (key.Violation is not null)
+                if (key.Violation is { } violation)
                 {
-                    return Result(LinearizabilityVerdict.NotLinearizable, keys, budget);
+                    LinearizabilityResult result = Result(LinearizabilityVerdict.NotLinearizable, keys, budget);
+                    return result with { Violation = FailedOrigins.AddTo(violation, history.Operations) };
                 }
             }
 

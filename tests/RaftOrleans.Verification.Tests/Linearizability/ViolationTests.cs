@@ -34,6 +34,21 @@ public class ViolationTests
     }
 
     [Fact]
+    public void A_read_from_nowhere_shows_the_write_that_was_reported_as_failed()
+    {
+        Operation failed = Write(0, 2, 3, "7").Failed();
+        Assert.Equal([failed, Read(1, 6, 7, "7")], AssertNo(Write(0, 0, 1, "8").Failed(), failed, Read(1, 6, 7, "7")).Operations);
+
+        Operation appended = Append(0, 2, 3, "2").Failed();
+        Assert.Contains(appended, AssertNo(Append(0, 0, 1, "1"), appended, Read(1, 4, 5, "[1,2]")).Operations);
+    }
+
+    [Fact]
+    public void A_failed_write_is_not_shown_if_another_explains_its_value() => Assert.DoesNotContain(
+        AssertNo(Write(0, 0, 1, "1").Failed(), Write(0, 2, 3, "1"), Write(0, 4, 5, "2"), Read(1, 6, 7, "1")).Operations,
+        static operation => operation.Outcome == OperationOutcome.Fail);
+
+    [Fact]
     public void A_read_of_an_unwritten_value_is_a_violation_alone()
     {
         LinearizabilityViolation violation = AssertNo(Write(0, 0, 1, "1"), Read(0, 2, 3, "1"), Read(0, 4, 5, "7"), Write(0, 6, 7, "2"));
