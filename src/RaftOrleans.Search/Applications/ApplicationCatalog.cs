@@ -17,6 +17,7 @@ internal static class ApplicationCatalog
         new UpgradeWorkload(),
         new BackupWorkload(),
         new MixedWorkload(),
+        new CallsWorkload(),
     ];
 
     /// <param name="workload">The workload, or null to draw one.</param>

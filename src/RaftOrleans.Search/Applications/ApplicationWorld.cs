@@ -53,6 +53,9 @@ internal sealed class ApplicationWorld
     /// <summary>The committed entries of a workload that runs its nodes itself, without <see cref="Start"/>.</summary>
     public long CommittedElsewhere { get; set; }
 
+    /// <summary>False if a history was too hard to judge.</summary>
+    public bool IsHistoryJudged { get; set; } = true;
+
     public Violation? Violation { get; private set; }
 
     /// <summary>Runs a plan.</summary>
@@ -81,7 +84,7 @@ internal sealed class ApplicationWorld
             world.Deliveries,
             world.Now,
             run.Group?.CommittedIndex ?? run.CommittedElsewhere,
-            IsHistoryJudged: true);
+            run.IsHistoryJudged);
     }
 
     /// <summary>The planted bug if it has this type, otherwise the standard.</summary>
@@ -123,10 +126,9 @@ internal sealed class ApplicationWorld
     }
 
     /// <summary>The library's client of the group in a process.</summary>
-    public GroupClient NewClient(SimulatedProcess process, ClientOptions? options = null) => new(
+    public GroupClient NewClient(SimulatedProcess process, ClientOptions? options = null) => process.NewClient(
         GroupName,
         new SimulatedTransport(process, GroupName, () => Group),
-        process,
         (options ?? new ClientOptions()) with { Duties = Duties(ClientDuties.Standard) });
 
     /// <summary>Waits outside all processes.</summary>
@@ -167,7 +169,10 @@ internal sealed class ApplicationWorld
 
     private Task RunAsync()
     {
-        World.Alarm(MaxTime, () => Fail("progress", $"the run has not ended after {MaxTime.TotalMinutes} minutes", SafetyProperty.Liveness));
+        World.Alarm(MaxTime, () => Fail(
+            "progress",
+            $"the run has not ended after {MaxTime.TotalMinutes} minutes; {WaitingCalls.Describe(World)}",
+            SafetyProperty.Liveness));
         Spawn(async () =>
         {
             await Plan.Workload.RunAsync(this);

@@ -1,5 +1,7 @@
 namespace RaftOrleans.Simulation;
 
+internal sealed record SimulatedClient(SimulatedProcess Process, GroupClient Client, INodeTransport Transport);
+
 /// <summary>The process of an application in the simulated world: its clock, its place in the network, and whether it runs.</summary>
 /// <remarks>Its code runs on the world's thread. It wakes only through <see cref="After"/>, so holding those calls back freezes it.</remarks>
 internal sealed class SimulatedProcess : ClientRuntime
@@ -52,6 +54,14 @@ internal sealed class SimulatedProcess : ClientRuntime
     public override void Post(IThreadPoolWorkItem work, bool isUrgent) => _context.Post(static work => ((IThreadPoolWorkItem)work!).Execute(), work);
 
     public override long NextRandom(long max) => 1 + Random.NextInt64(max);
+
+    /// <summary>Creates the library's client of a group in this process. The world knows it, so that a report can name its calls.</summary>
+    public GroupClient NewClient(string group, INodeTransport transport, ClientOptions options)
+    {
+        GroupClient client = new(group, transport, this, options);
+        World.Clients.Add(new SimulatedClient(this, client, transport));
+        return client;
+    }
 
     /// <summary>Runs an action in this process after a time: later if it is frozen then, and never if it is dead.</summary>
     public void After(TimeSpan time, Action action) => _alarm(time, () =>

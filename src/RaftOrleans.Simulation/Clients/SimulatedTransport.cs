@@ -19,6 +19,9 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
     /// <summary>Whether calls take no time and a crashed node always refuses them, as within a silo host.</summary>
     public bool IsDirect { get; init; }
 
+    /// <summary>The latest reply to a command, request or read that has reached the client; null before the first.</summary>
+    public (NodeId From, NodeReply Reply, TimeSpan At)? LastReply { get; private set; }
+
     public NodeId FindNearReader() =>
         Neighbour.IsMember && find()?.Nodes.ElementAtOrDefault(Neighbour.Number - 1)?.Core is { ServesNearReads: true }
             ? Neighbour
@@ -161,7 +164,11 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
         {
             if (Travel(route, isAnswer: true) is { } back)
             {
-                process.After(back, () => done.TrySetResult(reply));
+                process.After(back, () =>
+                {
+                    LastReply = reply is NodeReply answer ? (route.Node, answer, process.World.Now) : LastReply;
+                    done.TrySetResult(reply);
+                });
             }
         }
     }

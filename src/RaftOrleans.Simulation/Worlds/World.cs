@@ -51,6 +51,9 @@ public sealed partial class World
     /// <summary>Ends a run of a search that throws or floods; null in other worlds.</summary>
     internal RunGuard? Guard { get; set; }
 
+    /// <summary>The library's clients in the processes of a search.</summary>
+    internal List<SimulatedClient> Clients { get; } = [];
+
     private bool IsAlarmNext => _alarms.Count > 0 && (_queue.Count == 0 || _alarms.NextTime <= _queue.NextTime);
 
     /// <summary>Creates a group and starts its nodes.</summary>
@@ -249,11 +252,11 @@ public sealed record WorldOptions : IJsonOnDeserializing
 
     /// <summary>
     /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 without <see cref="RaftOptions.FollowerReads"/>,
-    /// 2 with rounds of earlier terms and without the <see cref="GroupAudit"/>, 3 for today's. A saved run names it, so that it
-    /// repeats in later versions.
+    /// 2 with rounds of earlier terms and without the <see cref="GroupAudit"/>, 3 without a failover in the calm phase and without the
+    /// <see cref="RemovedNodeStopper"/>, 4 for today's. A saved run names it, so that it repeats in later versions.
     /// </summary>
     [JsonInclude]
-    internal int Revision { get; set; } = 3;
+    internal int Revision { get; set; } = 4;
 
     /// <summary>The files of the first releases name no revision.</summary>
     void IJsonOnDeserializing.OnDeserializing() => Revision = 0;

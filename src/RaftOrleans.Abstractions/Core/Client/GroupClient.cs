@@ -92,6 +92,18 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     /// <summary>The monotonic clock of deadlines.</summary>
     public TimeSpan Now => Time.GetElapsedTime(_startedAt);
 
+    /// <summary>The calls that wait, the oldest first.</summary>
+    public IReadOnlyList<PendingCall> OpenCalls
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return [.. _open];
+            }
+        }
+    }
+
     private static TimeSpan Never => System.Threading.Timeout.InfiniteTimeSpan;
 
     /// <summary>Has a command applied once, in the session that all callers share.</summary>

@@ -119,9 +119,8 @@ internal sealed class BackedUpApplication
         }
     }
 
-    private DocumentClient ClientOf(string group) => _clients.GetValueOrDefault(group) ?? (_clients[group] = new DocumentClient(new GroupClient(
+    private DocumentClient ClientOf(string group) => _clients.GetValueOrDefault(group) ?? (_clients[group] = new(_process.NewClient(
         group,
         new SimulatedTransport(_process, group, () => Cluster.Find(group)),
-        _process,
         new ClientOptions { Timeout = TimeSpan.FromSeconds(3) })));
 }

@@ -312,8 +312,8 @@ internal sealed class BackupRun(ApplicationWorld run)
     private async Task CheckLockAsync(RestorableCluster cluster, long highest)
     {
         SimulatedProcess process = NewProcess();
-        GroupClient client = new(
-            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)), process,
+        GroupClient client = process.NewClient(
+            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)),
             new ClientOptions());
         long held = BackedUpApplication.TokenIn((await client.AskWithoutLimitAsync("holder leader"u8.ToArray(), CancellationToken.None)).Result);
         run.Require(held == 0, LocksEnd, () => $"the lock still has its holder with token {held}");

@@ -21,7 +21,7 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
         _site = new SimulatedFounderSite(cluster, machine, this);
         _life = new NodeLifecycle<FoundingRecord>($"the founder on {Name}", _site, LifecycleRules.Correct);
         ClientOptions options = new() { Timeout = TimeSpan.FromSeconds(5), Late = static message => new IOException(message) };
-        Shared = new DocumentClient(new GroupClient("founders", new SimulatedFounderTransport(this), process, options));
+        Shared = new DocumentClient(process.NewClient("founders", new SimulatedFounderTransport(this), options));
         Seats = new SeatDirectory(machine.Members, _disk.Seats, this) { SeatedIn = _disk.Record?.Logs, Changed = Shared.Client.Forget };
         Founding = new Founding(Seats, _disk.Record, this) { Rules = cluster.Run.Duties(FoundingRules.Correct) };
     }

@@ -133,7 +133,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
     {
         SimulatedProcess process = new(world.World, (int)group.Group.Number);
         SimulatedTransport transport = new(process, group.Name, () => group.Group) { Neighbour = NodeId.Of(1) };
-        GroupClient client = new(group.Name, transport, process, new ClientOptions());
+        GroupClient client = process.NewClient(group.Name, transport, new ClientOptions());
         TimeSpan pause = world.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(4));
         if (group.Group.StoreChecks is not null)
         {
