@@ -71,6 +71,7 @@ internal sealed class ScenarioOption
     /// <param name="program">The user's program, or null.</param>
     /// <param name="find">Hands the failure to the finder.</param>
     /// <param name="path">The file, unless it is that of the option.</param>
+    /// <param name="later">The further failures of the search, for the case that this one gives no file; or null.</param>
     /// <exception cref="CommandException">No file shows the failure, or it cannot be written.</exception>
     public void Write(
         Invocation run,
@@ -80,27 +81,37 @@ internal sealed class ScenarioOption
         NodePool? program,
         Func<ScenarioFinder, FoundScenario?> find,
         CancellationToken cancellation,
-        string? path = null)
+        string? path = null,
+        IEnumerable<SearchResult>? later = null)
     {
-        SketchTarget target = program is null
-            ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections with { Variant = variant } }
-            : new ProgramTarget(property, program) { PlainOptions = PaperPreset.PlainElections };
-        (FoundScenario? found, ScenarioFinder tried) = SearchTeller.WithBar(run.Terminal, "shrinking", bar =>
+        (FoundScenario? found, string whyNot) = Find(property, find);
+        if (found is null && later is not null && !cancellation.IsCancellationRequested)
         {
-            ScenarioFinder finder = new(
-                target,
-                bar is null ? null : steps => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}"),
-                cancellation);
-            return (find(finder), finder);
-        });
+            run.Narration.Wrapped($"this run gives no file, because {whyNot}; the search continues");
+            found = later.Select(failure => Find(failure.Violations[0].Property, finder => finder.FindInRun(failure.Plan)).Found)
+                .FirstOrDefault(static file => file is not null);
+        }
+
         path ??= run.Get(Option)!;
         if (found is null)
         {
             throw CommandException.Failed($"{path} was not written, because "
-                + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : WhyNot(tried, target)));
+                + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : whyNot));
         }
 
         Save(run, path, found, program, isComplete: !cancellation.IsCancellationRequested);
+
+        (FoundScenario? Found, string WhyNot) Find(SafetyProperty violated, Func<ScenarioFinder, FoundScenario?> start) =>
+            SearchTeller.WithBar(run.Terminal, "shrinking", bar =>
+            {
+                SketchTarget target = program is null
+                    ? new SketchTarget(violated, bug) { PlainOptions = PaperPreset.PlainElections with { Variant = variant } }
+                    : new ProgramTarget(violated, program) { PlainOptions = PaperPreset.PlainElections };
+                ScenarioFinder finder = new(target, bar is null ? null : Show, cancellation);
+                return (start(finder), WhyNot(finder, target));
+
+                void Show(int steps) => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}");
+            });
     }
 
     /// <summary>The file of the option, or else one in a directory; null without both.</summary>
@@ -174,15 +185,13 @@ internal sealed class ScenarioOption
             return;
         }
 
-        if (file.Target.Property is SafetyProperty.Conformance or SafetyProperty.Cost)
+        if (file.WhyOnlySimulated is { } why)
         {
-            terminal.Line("  run it in the simulator, because grains check fewer rules and count no messages");
+            terminal.Line($"  run it in the simulator, because {why}");
             return;
         }
 
-        terminal.Line(file.Target.Bug is { NeedsSimulator: true } planted
-            ? $"  grains cannot have this bug, because it lies in the simulator's {planted.SimulatedPart}"
-            : $"  watch it on grains with: {command} --on host");
+        terminal.Line($"  watch it on grains with: {command} --on host");
         string registered = KnownVariants.Find(file.Options.Variant) is { } variant ? $", after new {variant.Class}().Register()" : "";
         terminal.Line($"  keep it as a test on Orleans' TestingHost{registered}:");
         terminal.Line("    [Fact]");

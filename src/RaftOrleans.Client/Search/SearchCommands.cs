@@ -130,9 +130,7 @@ internal sealed class SearchCommands : ICommandGroup
     {
         (int shrinkRuns, RunFiles files) = (ShrinkRuns(run), new RunFiles(run.Get(_report), null));
         GuestSearch? guests = nodes is null ? null : new GuestSearch(nodes);
-        SwarmReport report = SearchTeller.Searching(run.Terminal, options, progress => guests is null
-            ? VariantOptions.Asking(options.Variant, () => SwarmSearch.Run(options, progress, cancellation))
-            : guests.Run(options, progress, cancellation));
+        SwarmReport report = Run(options);
         GuestTeller.Announce(run.Narration, guests is null ? [] : report.Failures);
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
         List<(GuestExplanation? Guest, string File)> explained = [];
@@ -155,7 +153,8 @@ internal sealed class SearchCommands : ICommandGroup
                 explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
                 if (saved is [var (whole, smallest, runFile), ..])
                 {
-                    Conclude(run, run.IsGiven(_scenario.Option), smallest, whole.Plan, runFile, nodes, cancellation);
+                    IEnumerable<SearchResult> later = LaterFailures.After(whole.Plan.Seed, options, Run);
+                    Conclude(run, run.IsGiven(_scenario.Option), smallest, whole.Plan, runFile, nodes, cancellation, later);
                 }
             });
 
@@ -164,6 +163,10 @@ internal sealed class SearchCommands : ICommandGroup
         return report.Failures.Count > 0 || proof?.Gap is not null ? ExitCode.Failed
             : new SearchAccount(options, report).WhyNoVerdict is null ? ExitCode.Done
             : ExitCode.Unknown;
+
+        SwarmReport Run(SwarmSearchOptions seeds) => SearchTeller.Searching(run.Terminal, seeds, progress => guests is null
+            ? VariantOptions.Asking(seeds.Variant, () => SwarmSearch.Run(seeds, progress, cancellation))
+            : guests.Run(seeds, progress, cancellation));
     }
 
     private Task<int> ReplayAsync(Invocation run, CancellationToken cancellation)
@@ -223,17 +226,18 @@ internal sealed class SearchCommands : ICommandGroup
     }
 
     /// <summary>Writes the scenario of a failing run, or says how to get it.</summary>
-    /// <param name="whole">The plan of the run before it was shrunk.</param>
+    /// <remarks>Its whole plan is that before the shrinking. Only a search has later failures.</remarks>
     private void Conclude(
         Invocation run, bool wantsScenario, FailingRun small, SearchPlan whole, string file, NodePool? nodes,
-        CancellationToken cancellation)
+        CancellationToken cancellation, IEnumerable<SearchResult>? later = null)
     {
         if (wantsScenario)
         {
             SafetyProperty property = small.Violation?.Property
                 ?? throw CommandException.Failed($"the run of seed {whole.Seed} violates nothing, so there is no scenario to write");
             _scenario.Write(
-                run, property, small.Rule, small.Plan.Options.Variant, nodes, finder => finder.Find(small.Plan, whole), cancellation);
+                run, property, small.Rule, small.Plan.Options.Variant, nodes, finder => finder.Find(small.Plan, whole), cancellation,
+                later: later);
         }
         else if (!run.Json && small.Violation is not null)
         {

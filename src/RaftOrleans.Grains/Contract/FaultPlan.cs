@@ -25,6 +25,7 @@ internal sealed record FaultPlan([property: Id(0)] long Version, [property: Id(1
 /// <param name="Lie">Whether writes are acknowledged and not written.</param>
 /// <param name="Corrupt">Whether a record reads back wrong when the node starts.</param>
 /// <param name="Step">How long its process takes for every input.</param>
+/// <param name="HeldWork">The kinds of background work that wait while the group is held.</param>
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.NodeFaults")]
@@ -38,7 +39,8 @@ internal sealed record NodeFaults(
     [property: Id(6)] bool Full = false,
     [property: Id(7)] bool Lie = false,
     [property: Id(8)] bool Corrupt = false,
-    [property: Id(9)] TimeSpan Step = default)
+    [property: Id(9)] TimeSpan Step = default,
+    [property: Id(10)] WorkKinds HeldWork = WorkKinds.None)
 {
     /// <summary>The faults that a status shows.</summary>
     /// <param name="now">The time from which its stall counts.</param>
@@ -52,7 +54,8 @@ internal sealed record NodeFaults(
         node.Disk.Full,
         node.Disk.Lie,
         node.Disk.Corrupt,
-        node.StepTime);
+        node.StepTime,
+        node.HeldWork);
 
     /// <summary>The reverse of <see cref="Of"/>.</summary>
     public NodeStatus ShowIn(NodeStatus node, TimeSpan now) => node with
@@ -60,6 +63,7 @@ internal sealed record NodeFaults(
         Disk = new DiskFaults(StallLeft(now), Latency, Fail, Full, Lie, Corrupt),
         Clock = new ClockFaults(Ahead, Drift / 1_000_000.0),
         StepTime = Step,
+        HeldWork = HeldWork,
     };
 
     private TimeSpan StallLeft(TimeSpan now) =>

@@ -49,6 +49,8 @@ internal sealed partial class ControlGrain
         {
             case ProcessFault.Duplicate when _clock.IsHeld:
                 throw new LabException(LabFailure.Unsupported, "a held group cannot have a second activation of a node");
+            case MachineFault.Work { IsHarmless: false } when !_clock.IsHeld:
+                throw new LabException(LabFailure.Unsupported, "only an exact run can hold the background work of a node on grains");
             case ProcessFault process:
                 process.Check(State.StatusOf(process.Node, _clock.Now).Health);
                 break;

@@ -73,5 +73,7 @@ internal sealed class NodeSpeed
     /// <summary>How long the process takes for every input; zero for as usual.</summary>
     public TimeSpan Step { get; private set; }
 
-    public void Apply(NodeFaults? faults) => Step = faults?.Step ?? TimeSpan.Zero;
+    public WorkKinds HeldWork { get; private set; }
+
+    public void Apply(NodeFaults? faults) => (Step, HeldWork) = (faults?.Step ?? TimeSpan.Zero, faults?.HeldWork ?? WorkKinds.None);
 }

@@ -95,6 +95,7 @@ internal sealed partial class NodeProcess
 
             _metrics = new NodeMetrics(_environment.Group.Name, _environment.Id);
             Start(core);
+            FollowHold();
             environment.Witness?.Started(core);
             WantTurn(new StepCause("started", _storage.Incarnation == 1 ? TraceEvents.Start : TraceEvents.Restart));
         }

@@ -120,6 +120,7 @@ internal sealed partial class NodeProcess : NodeHost
     /// <summary>Its clock was set, so that its deadlines may come earlier, or its disk writes again what it had only acknowledged.</summary>
     public void OnFaultsChanged()
     {
+        FollowHold();
         if (_heldWork is var (due, inputs) && !_environment.Clock.IsHeld)
         {
             _heldWork = null;
@@ -260,6 +261,17 @@ internal sealed partial class NodeProcess : NodeHost
             // The work on a state in a store uses the disk too.
             _failed(this, error, isDisk || (error is IOException && Files?.Home is not null));
             End();
+        }
+    }
+
+    /// <summary>A held node does what it does in the simulator, so that a scenario has the same verdict in both worlds.</summary>
+    private void FollowHold()
+    {
+        bool isHeld = _environment.Clock.IsHeld;
+        Gate.Hold(isHeld ? _environment.Speed.HeldWork : WorkKinds.None);
+        if (isHeld)
+        {
+            Core?.ChecksInvariants = true;
         }
     }
 

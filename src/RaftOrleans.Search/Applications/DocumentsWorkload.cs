@@ -18,8 +18,18 @@ internal sealed class DocumentsWorkload : ApplicationWorkload
         .. EngineBugs.OfNodes,
     ];
 
-    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) =>
-        EnginePlan.AddTo(plan, chance: 0.4) is var adapted && CatchUpRun.IsOf(adapted) ? CatchUpRun.Adapt(adapted) : adapted;
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
+    {
+        plan = EnginePlan.AddTo(plan, chance: 0.4);
+        if (CatchUpRun.IsOf(plan))
+        {
+            return CatchUpRun.Adapt(plan);
+        }
+
+        // Only nodes with stores write the pieces of a snapshot in the background.
+        bool holdsWork = plan.Engines is not null && plan.Seed % 3 == 2;
+        return holdsWork ? plan with { Nodes = plan.Nodes with { Moves = SearchMoves.HeldWork } } : plan;
+    }
 
     public override async Task RunAsync(ApplicationWorld world)
     {

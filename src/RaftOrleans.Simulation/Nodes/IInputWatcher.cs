@@ -31,4 +31,6 @@ internal interface IInputWatcher
     void Added(SimulatedNode node);
 
     void DiskChanged(SimulatedNode node);
+
+    void WorkHeld(SimulatedNode node);
 }

@@ -47,6 +47,9 @@ public sealed record SimulatedGroupSettings
     /// <summary>Whether a state that takes time may be frozen, if its state machine can do that.</summary>
     internal bool MayFreeze { get; init; } = true;
 
+    /// <summary>Whether its hosts read and write snapshots beside their nodes, as a silo does, whichever disks they have.</summary>
+    internal bool WorksBeside { get; init; }
+
     /// <summary>See <see cref="RaftNode.ChecksMemory"/>.</summary>
     internal bool ChecksMemory { get; init; }
 

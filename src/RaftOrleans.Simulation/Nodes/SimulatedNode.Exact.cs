@@ -81,6 +81,7 @@ public sealed partial class SimulatedNode
     internal void TakePlan() => Settle(() =>
     {
         _clock.Skip(TimeSpan.Zero);
+        _host.Gate.Hold(Injected.HeldWork);
         _host.TakePlan();
     });
 

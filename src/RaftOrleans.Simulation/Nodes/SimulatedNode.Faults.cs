@@ -44,8 +44,20 @@ public sealed partial class SimulatedNode
                 break;
             default:
                 Injected = fault.ApplyTo(Injected);
+                _world.Log.Note(Id, fault.Line);
                 Trace(fault);
+                _group.Inputs?.WorkHeld(this);
+                _host.Gate.Hold(Injected.HeldWork);
                 break;
+        }
+    }
+
+    /// <summary>Keeps these kinds of its background work from beginning, and releases all others.</summary>
+    internal void HoldWork(WorkKinds kinds)
+    {
+        if (kinds != Injected.HeldWork)
+        {
+            _group.Inject(new MachineFault.Work(Id, kinds));
         }
     }
 

@@ -24,13 +24,15 @@ public sealed partial class SimulatedNode
         private const int MostInBatch = 8;
 
         private DeterministicRandom? _batches;
+        private WriteOrderChecks? _writes;
 
         public bool HasOpenCalls => IsWaitedFor;
 
         protected override TimeSpan StepTime => IsStalled ? _stalledUntil - server._world.Now + server.StepTime : server.StepTime;
 
         /// <summary>As in a silo, where the disk is that of a silo.</summary>
-        protected override bool WritesSnapshotsBeside => server._disk.IsLog || HasStores || (server.IsExact && !WaitsForDisk);
+        protected override bool WritesSnapshotsBeside =>
+            server._disk.IsLog || HasStores || server._group.Settings.WorksBeside || (server.IsExact && !WaitsForDisk);
 
         /// <summary>As programs do that call fsync.</summary>
         protected override bool WaitsForDisk => server._group.Settings.Guest is not null;
@@ -40,6 +42,7 @@ public sealed partial class SimulatedNode
         public void Start(RaftNode core, StepCause cause)
         {
             (_accounted, _stalledUntil) = (server._stateWork?.Clock ?? TimeSpan.Zero, TimeSpan.Zero);
+            _writes = server._group.Audit is { } audit ? new WriteOrderChecks(core.Id, server._disk.Durable, audit) : null;
             Start(core);
             server._world.Log.Note(server.Id, "start");
             server._group.OnStarted(core);
@@ -111,7 +114,11 @@ public sealed partial class SimulatedNode
             && (!IsWatched(core.StateMachine) || server._group.Differs is not null)
             && ((settings.Rules == SafetyRules.Standard && settings.Host == HostDuties.Standard) || !settings.Host.LeavesStateToLog());
 
-        protected override void Write(StorageWrite write) => server._disk.Write(server.Stored?.WithFile(write) ?? write);
+        protected override void Write(StorageWrite write)
+        {
+            _writes?.Check(write);
+            server._disk.Write(server.Stored?.WithFile(write) ?? write);
+        }
 
         protected override void Sync()
         {

@@ -119,7 +119,7 @@ public sealed partial class SimulatedNode
             (core.IsTracing, core.ChecksMemory, core.ChecksInvariants) = (_group.IsTracing, settings.ChecksMemory, true);
             ApplyRevision(core);
             core.MayHavePromised &= Lives > 0 || !(IsExact ? settings.Disks.ContainsKey(Id) : settings.BeginsWithoutPromises);
-            if (_disk.IsLog || _stateWork is not null || Stored is not null || (IsExact && settings.Guest is null))
+            if (_disk.IsLog || settings.WorksBeside || _stateWork is not null || Stored is not null || (IsExact && settings.Guest is null))
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);
             }

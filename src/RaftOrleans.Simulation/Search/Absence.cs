@@ -18,7 +18,7 @@ internal static class Absences
     /// <summary>Without these options, a deaf node may disturb the others for ever, and a leader with a stalled disk stays.</summary>
     public static bool IsToleratedBy(this Absence absence, RaftOptions options) => absence switch
     {
-        Absence.Deaf => options is { PreVote: true, CheckQuorum: true, LeaderStickiness: true, SleepAfter.Ticks: 0 },
+        Absence.Deaf => RemovedNodes.AreHarmlessWith(options),
         Absence.Stalled => options.DiskStallTimeout > TimeSpan.Zero,
         _ => true,
     };

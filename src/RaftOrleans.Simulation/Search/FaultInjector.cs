@@ -57,6 +57,11 @@ internal sealed class FaultInjector
             new ShortReigns(_group, _plan, this, _churn).Start();
         }
 
+        if (_plan.Moves.HasFlag(SearchMoves.HeldWork))
+        {
+            new WorkOvertaker(_group, _plan, this).Start();
+        }
+
         if (_plan.Moves.HasFlag(SearchMoves.RareCalls) && _group.Audit is { } audit)
         {
             new RareCaller(_group, _plan, audit, () => IsOver).Start();
@@ -93,8 +98,15 @@ internal sealed class FaultInjector
         {
             node.HealDisk();
             node.SetStepTime(TimeSpan.Zero);
+            node.HoldWork(WorkKinds.None);
             node.SetDiskTrouble(DiskTrouble.None with { IsRotten = Lost.Contains(node.Id) });
             Revive(node);
+        }
+
+        bool mayRemove = _plan.Faults.HasFlag(FaultKinds.MembershipChanges);
+        if (mayRemove && _world.Options.Revision >= 4 && _group.Settings.Guest is null && RemovedNodeStopper.IsNeededWith(_plan.Options))
+        {
+            new RemovedNodeStopper(_group).KeepStopping();
         }
 
         NodeId victim = (_group.Leader ?? _group.Nodes[^1]).Id;
@@ -105,7 +117,7 @@ internal sealed class FaultInjector
         }
     }
 
-    /// <summary>After healing: whether the group's membership is what it is going to be. Who is no member any more is ended.</summary>
+    /// <summary>After healing: whether the group's membership is what it is going to be.</summary>
     public bool HasSettled()
     {
         if (_group.Settings.Guest is not null)
@@ -120,7 +132,11 @@ internal sealed class FaultInjector
             return false;
         }
 
-        _churn.CrashStrangers();
+        if (_world.Options.Revision < 4)
+        {
+            _churn.CrashStrangers();
+        }
+
         return true;
     }
 

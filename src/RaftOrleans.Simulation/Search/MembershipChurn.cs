@@ -144,7 +144,7 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
         KeepReplacing();
     }
 
-    /// <summary>Ends the processes of removed members, which no leader informs of their removal.</summary>
+    /// <summary>What saved runs of 0.6.0 and earlier have done instead of the <see cref="RemovedNodeStopper"/>.</summary>
     public void CrashStrangers()
     {
         foreach (SimulatedNode node in group.Nodes)

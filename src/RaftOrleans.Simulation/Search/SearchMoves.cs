@@ -26,6 +26,12 @@ internal enum SearchMoves
 
     /// <summary>A client writes at each new leader, and then reads at the former ones.</summary>
     Witness = 64,
+
+    /// <summary>Background work waits for several elections, while snapshots and leaders come and go.</summary>
+    HeldWork = 128,
+
+    /// <summary>All clients stop before the healing, and the group must recover without a write.</summary>
+    Idle = 256,
 }
 
 /// <summary>Draws the moves of a seed. Each is in some runs only, because the plain runs find other bugs.</summary>
@@ -33,6 +39,9 @@ internal static class MovePlans
 {
     /// <summary>The churn takes a disk away only if the members can do without it, which an arbitrary change would undo.</summary>
     private const FaultKinds LostDisks = FaultKinds.Wipes | FaultKinds.BitRot;
+
+    /// <summary>The fewest clients of a heavy load.</summary>
+    private const int ManyClients = 8;
 
     public static SearchPlan Draw(SearchPlan plan, DeterministicRandom random)
     {
@@ -62,10 +71,47 @@ internal static class MovePlans
         }
 
         SearchMoves calls = Maybe(SearchMoves.Calm, 0.25) | Maybe(SearchMoves.RareCalls, 0.25) | Maybe(SearchMoves.Witness, 0.5);
-        return plan with { Moves = plan.Moves | calls };
+        plan = plan with { Moves = plan.Moves | calls };
+        if (random.Chance(0.15) && plan.Nodes >= 3 && plan.Clients < ManyClients)
+        {
+            plan = WithHeldWork(plan, random);
+        }
+
+        return random.Chance(0.15) && !plan.Moves.HasFlag(SearchMoves.Majority) ? WithIdleEnd(plan, random) : plan;
 
         SearchMoves Maybe(SearchMoves move, double chance) => random.Chance(chance) ? move : SearchMoves.None;
     }
+
+    /// <summary>
+    /// Entries can overtake a snapshot only if another leader still has them, so most of these runs take snapshots by order alone. Some
+    /// have the state of an application, whose work is all in the background.
+    /// </summary>
+    private static SearchPlan WithHeldWork(SearchPlan plan, DeterministicRandom random)
+    {
+        int piece = Math.Max(100, plan.Options.SnapshotChunkBytes);
+        RaftOptions options = plan.Options with { SnapshotTrailing = 0, SnapshotChunkBytes = piece };
+        plan = plan with
+        {
+            Moves = plan.Moves | SearchMoves.HeldWork,
+            FaultInterval = plan.FaultInterval * 3,
+            Options = random.Chance(0.7) ? options with { SnapshotEntries = 0, SnapshotBytes = 0 } : options,
+        };
+        return random.NextInt32(10) switch
+        {
+            _ when plan.StateTime > TimeSpan.Zero => plan,
+            < 2 => plan with { StateTime = options.HeartbeatInterval / 10 },
+            < 4 => plan.WithStandby() with { StateTime = options.HeartbeatInterval / 10 },
+            _ => plan,
+        };
+    }
+
+    /// <summary>These moves write too, and only a write shows a leader that its disk is stuck.</summary>
+    private static SearchPlan WithIdleEnd(SearchPlan plan, DeterministicRandom random) => plan with
+    {
+        Moves = (plan.Moves | SearchMoves.Idle) & ~(SearchMoves.RareCalls | SearchMoves.Witness),
+        HasStuckDisk = false,
+        Options = random.Chance(0.7) ? plan.Options with { SnapshotTrailing = 0 } : plan.Options,
+    };
 
     /// <summary>
     /// Entries travel one by one, so that a leader can fail between any two. Other faults are rare, so that many leaders come.
@@ -83,7 +129,7 @@ internal static class MovePlans
     /// </summary>
     private static SearchPlan WithHeavyLoad(SearchPlan plan, DeterministicRandom random) => plan with
     {
-        Clients = 8 + random.NextInt32(9),
+        Clients = ManyClients + random.NextInt32(9),
         Keys = 32,
         ThinkTime = TimeSpan.FromMilliseconds(1),
         Reads = 0.15,

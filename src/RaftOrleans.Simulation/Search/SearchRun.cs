@@ -114,8 +114,9 @@ public static class SearchRun
         if (showLogs)
         {
             // A call would wake a group that has wrongly fallen asleep without a leader.
-            clients.ForEach(client => client.IsResting = maySleep);
+            clients.ForEach(client => client.IsResting |= maySleep);
             Require(() => group.Leader is { } leader && KnowsItself(leader), patience, "no leader has committed an entry of its term");
+            dead ??= begun.Idle is { } idle ? SettleWithoutWrite(begun, idle, patience) : null;
             clients.ForEach(static client => client.IsResting = false);
         }
 
@@ -182,6 +183,16 @@ public static class SearchRun
         }
     }
 
+    /// <returns>What is wrong, or null.</returns>
+    private static string? SettleWithoutWrite(SearchWorld begun, IdleEnd idle, TimeSpan patience)
+    {
+        SimulatedGroup group = begun.Group;
+        bool haveConverged = begun.World.RunUntil(
+            () => group.Violations.Count > 0 || (begun.Faults.HasSettled() && HaveConverged(group, NodeId.None)),
+            patience * PatienceWithSlowLinks);
+        return haveConverged ? idle.ReadAtMembers(patience) : "without a write, the nodes have not come to agree";
+    }
+
     /// <returns>Why it cannot begin, or null.</returns>
     private static string? RunCalmPhase(SearchWorld begun, TimeSpan patience)
     {
@@ -191,12 +202,12 @@ public static class SearchRun
             return "the membership is still under way";
         }
 
-        new CalmCheck(begun.Group, patience).Run();
+        new CalmCheck(begun.Group, patience).Run(measuresFollowers: true);
         return null;
     }
 
     /// <summary>Whether a leader has committed an entry of its own term, without which it cannot do anything.</summary>
-    private static bool KnowsItself(SimulatedNode leader) => leader.Core!.Log.TermAt(leader.Core.CommitIndex) == leader.Core.Term;
+    internal static bool KnowsItself(SimulatedNode leader) => leader.Core!.Log.TermAt(leader.Core.CommitIndex) == leader.Core.Term;
 
     private static bool HaveConverged(SimulatedGroup group, NodeId stuck)
     {

@@ -17,6 +17,8 @@ public sealed class SearchWorld
         workload.Started(group, plan);
         Faults = new FaultInjector(world, group, plan);
         Faults.Start();
+        Idle = plan.Moves.HasFlag(SearchMoves.Idle) ? new IdleEnd(group, plan) : null;
+        Idle?.Start(Clients);
     }
 
     /// <summary>The world.</summary>
@@ -26,6 +28,9 @@ public sealed class SearchWorld
     public SimulatedGroup Group { get; }
 
     internal List<SearchClient> Clients { get; } = [];
+
+    /// <summary>Null if the clients continue through the healing.</summary>
+    internal IdleEnd? Idle { get; }
 
     /// <summary>Breaks things.</summary>
     internal FaultInjector Faults { get; }
@@ -52,6 +57,7 @@ public sealed class SearchWorld
         World world = new(plan.Seed, plan.World);
         world.Log.Text = observer.Text;
         workload.Begin(world);
+        bool holdsWork = plan.Moves.HasFlag(SearchMoves.HeldWork);
         SimulatedGroupSettings settings = new()
         {
             Nodes = plan.Nodes,
@@ -62,7 +68,8 @@ public sealed class SearchWorld
             StateTime = plan.StateTime,
 
             // Typed states cannot be frozen, so most runs treat their state like one.
-            MayFreeze = plan.Seed / 8 % 4 == 3,
+            MayFreeze = plan.Seed / 8 % 4 == 3 || (holdsWork && plan.Seed / 8 % 4 == 1),
+            WorksBeside = holdsWork,
             NewDisk = workload.NewDisk,
             StateMachine = workload.NewStateMachine,
             Guest = workload.Guest,

@@ -10,6 +10,7 @@ internal sealed class LeaderChecks
 
     /// <summary>When each round was first sent.</summary>
     private readonly List<(long Round, TimeSpan At)> _rounds = [];
+    private readonly TimeSpan _electedAt;
     private LogPrefix? _members;
 
     /// <summary>Since when it has been awake with these members. Silence before that does not count.</summary>
@@ -19,7 +20,7 @@ internal sealed class LeaderChecks
 
     public LeaderChecks(AuditedNode node)
     {
-        (_node, Term, Log) = (node, node.After.Term, node.After.Log);
+        (_node, Term, Log, _electedAt) = (node, node.After.Term, node.After.Log, node.Now);
         node.Group.Elected(this);
     }
 
@@ -349,6 +350,13 @@ internal sealed class LeaderChecks
         if (!isRemoved && (isHeard || !Options.CheckQuorum))
         {
             _node.Report("check quorum", $"{_node.Id} has a {_node.Quorums.Noun} and a working disk", $"it steps down in term {Term}");
+        }
+        else if (!isRemoved && _node.Now - _electedAt < Options.ElectionTimeoutMax)
+        {
+            _node.Report(
+                "check quorum",
+                $"a leader waits {InWords(Options.ElectionTimeoutMax)} for a {_node.Quorums.Noun}",
+                $"{_node.Id} steps down {InWords(_node.Now - _electedAt)} after it has won term {Term}");
         }
     }
 }

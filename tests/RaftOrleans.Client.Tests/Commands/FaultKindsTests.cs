@@ -13,7 +13,7 @@ public sealed class FaultKindsTests(GrainHost host)
     private static readonly Type[] Kinds =
         Array.FindAll(typeof(Fault).Assembly.GetTypes(), static type => type.IsSubclassOf(typeof(Fault)) && !type.IsAbstract);
 
-    /// <summary>Commands that end with the fault. Two kinds exist only in scenarios.</summary>
+    /// <summary>Commands that end with the fault. Three kinds exist only in scenarios.</summary>
     private static readonly Dictionary<string, string?> Commands = new(StringComparer.Ordinal)
     {
         ["Crash"] = "crash n2",
@@ -25,6 +25,7 @@ public sealed class FaultKindsTests(GrainHost host)
         ["Campaign"] = "force n2 candidate",
         ["Duplicate"] = null,
         ["LoseRecords"] = null,
+        ["Work"] = null,
         ["Slow"] = "slow n2 --step 1ms",
         ["Disk"] = "disk n2 --latency 1ms",
         ["Clock"] = "clock n2 --drift 1%",

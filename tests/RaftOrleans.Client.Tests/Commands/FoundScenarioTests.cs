@@ -91,13 +91,18 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         Assert.Matches("raft shrink \\S+ --scenario", (await RunAsync("fuzz --break 4")).EndsWith(1).Out);
 
     [Fact]
-    public async Task A_bug_that_grains_lack_is_named()
+    public async Task A_file_that_can_only_fail_in_the_simulator_says_so()
     {
         string output = (await RunAsync("explore --break 6 --slow-disks", "--scenario", Found)).Out;
 
         Assert.Contains("lies in the simulator's disk", output, StringComparison.Ordinal);
-        Assert.Contains("RunScenarioAsync(\"found.yaml\")", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("RunScenarioAsync", output, StringComparison.Ordinal);
+        Assert.Equal(["simulated"], ScenarioFile.Load(Found).Worlds);
     }
+
+    [Fact]
+    public async Task A_file_that_fails_on_grains_is_recommended_as_a_test() => Assert.Contains(
+        "RunScenarioAsync(\"found.yaml\")", (await RunAsync("explore --break 29", "--scenario", Found)).Out, StringComparison.Ordinal);
 
     [Fact]
     public async Task A_file_that_exists_is_kept_and_a_missing_folder_is_named()
@@ -146,9 +151,10 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         ScenarioResult simulated = ScenarioRunner.RunSimulated(broken);
         Assert.False(simulated.Held);
         Assert.True(ScenarioRunner.RunSimulated(repaired).Held);
-        Assert.True((await new LiveScenario(host.Lab, repaired, new()).RunAsync(default)).Held);
-        if (!BrokenRule.Find($"{bug}")!.NeedsSimulator)
+        Assert.Equal(BrokenRule.Find($"{bug}")!.NeedsSimulator, repaired.Worlds is ["simulated"]);
+        if (repaired.Worlds.Contains("orleans"))
         {
+            Assert.True((await new LiveScenario(host.Lab, repaired, new()).RunAsync(default)).Held);
             ScenarioResult grains = await new LiveScenario(host.Lab, broken, new()).RunAsync(default);
             Assert.Equal(simulated.Violation?.Property, grains.Violation?.Property);
             Assert.Equal(simulated.Timeline.Select(static one => one.Report?.Effect), grains.Timeline.Select(one => one.Report?.Effect));

@@ -44,6 +44,9 @@ public sealed class StepEffectTests(GrainHost host)
         ["clog"] = $"clog: {Link}, {Misses}",
         ["link"] = $"link: {{ from: n1, to: n2, drop: 1 }}, {Misses}",
         ["slow"] = "slow: { node: followers, step: 50ms }, set: { key: x, value: 1, timeout: 20ms, outcome: unknown }",
+        ["work"] = $"work: {{ node: n2, hold: install }}, options: {{ snapshotTrailing: 0 }}, crash: n2, {Set}, snapshot: n1, restart: n2, "
+            + "wait: 100ms, { expect: { snapshot: { of: n2, exactly: 0 } }, within: 0 }, work: { node: n2 }, "
+            + "expect: { snapshot: { of: n2, atLeast: 2 } }",
         ["disk"] = $"disk: {{ node: n2, fail: true }}, {Set}, expect: {{ process: {{ of: n2, is: crashed }} }}",
         ["clock"] = "isolate: n2, clock: { node: n2, offset: 1s }, { expect: { role: { of: n2, is: preCandidate } }, within: 20ms }",
         ["reconnect"] = $"isolate: n2, reconnect: n2, {Gets}",

@@ -15,23 +15,32 @@ public sealed class EndingTests
 
     /// <summary>The shrinking of a failure of the built-in node has no other node that could object.</summary>
     [Fact]
-    public void The_real_node_passes_the_ending_after_any_part_of_a_run()
-    {
-        int files = 0;
-        foreach (Sketch sketch in Enumerable.Range(1, 150).Select(PartOfRun))
-        {
-            SketchRun run = new(sketch, null, null);
-            Assert.Null(run.FindViolation(SafetyProperty.Cost));
-            if (run.Ending is { } ending)
-            {
-                files++;
-                FoundFile file =
-                    new(Stuck, sketch.Nodes, sketch.Options, MoveSteps.Of(run.Steps)) { Ending = EndingSteps.Of(ending, null) };
-                Assert.True(Run(file).Held, file.Write(null, []));
-            }
-        }
+    public void The_real_node_passes_the_ending_after_any_part_of_a_run() =>
+        Assert.InRange(Enumerable.Range(1, 150).Select(static seed => PartOfRun(PlanOf(seed))).Count(HasFileThatHolds), 100, 150);
 
-        Assert.InRange(files, 100, 150);
+    /// <summary>Removed nodes disturb such a group, and it may shrink to one member.</summary>
+    [Fact]
+    public void It_passes_after_any_changes_of_members_in_plain_Raft() =>
+        Assert.InRange(Enumerable.Range(1, 100).Select(PartOfChanges).Count(HasFileThatHolds), 80, 100);
+
+    [Fact]
+    [Tier(Tier.Long)]
+    public void It_passes_after_further_moves() => Assert.InRange(
+        LongTests.Seeds(1_500, 15_000).SelectMany(static seed => new[] { PartOfRun(PlanOf(seed)), PartOfChanges(seed) })
+            .Count(HasFileThatHolds),
+        2_000,
+        30_000);
+
+    [Fact]
+    public void A_removed_node_is_stopped_only_if_the_options_do_not_protect_the_leader()
+    {
+        Sketch sketch = Empty with { Moves = [new Move.Members(1, new MembershipChange { Removed = [NodeId.Of(2)] })] };
+
+        Assert.DoesNotContain("removed", string.Concat(EndingSteps.Of(new SketchEnding(sketch), null)), StringComparison.Ordinal);
+        Assert.Contains(
+            "crash: removed",
+            string.Concat(EndingSteps.Of(new SketchEnding(sketch with { Options = PaperPreset.PlainElections }), null)),
+            StringComparison.Ordinal);
     }
 
     [Theory]
@@ -65,6 +74,7 @@ public sealed class EndingTests
             CalmTask.FollowerRead => bounds.FollowerRead(),
             CalmTask.Writes => bounds.Writes(5, size),
             CalmTask.Transfer => bounds.Transfer(),
+            CalmTask.Failover => bounds.Failover(SketchEnding.Elections),
             _ => bounds.Repair(6, size, 0),
         };
 
@@ -123,12 +133,47 @@ public sealed class EndingTests
 
     private static ScenarioResult Run(FoundFile file) => ScenarioRunner.RunSimulated(ScenarioFile.Parse(file.Write(null, []), "found"));
 
-    private static Sketch PartOfRun(int seed)
+    /// <returns>False if the sketch promises no progress, and so gets no file.</returns>
+    private static bool HasFileThatHolds(Sketch sketch)
     {
-        SearchPlan plan = new SwarmSearchOptions().PlanOf(seed) with { FaultTime = TimeSpan.FromMilliseconds(600) };
+        SketchRun run = new(sketch, null, null);
+        SafetyProperty? violated = run.FindViolation(SafetyProperty.Cost);
+        FoundFile file = new(Stuck, sketch.Nodes, sketch.Options, MoveSteps.Of(run.Steps))
+        {
+            Ending = run.Ending is { } ending ? EndingSteps.Of(ending, ending.Overrun) : [],
+        };
+        Assert.True(violated is null, $"{violated}\n{file.Write(null, [])}");
+        if (run.Ending is not null && Run(file) is { Held: false } result)
+        {
+            Assert.Fail($"{result.Stopped} {result.Expectations.FirstOrDefault(IsBroken)}\n{file.Write(null, [])}");
+        }
+
+        return run.Ending is not null;
+
+        static bool IsBroken(ExpectationResult one) => one.Verdict == ScenarioVerdict.Broken;
+    }
+
+    private static SearchPlan PlanOf(int seed) => new SwarmSearchOptions().PlanOf(seed) with { FaultTime = TimeSpan.FromMilliseconds(600) };
+
+    private static Sketch PartOfChanges(int seed)
+    {
+        SearchPlan plan = PlanOf(seed).WithFaults(FaultKinds.MembershipChanges | FaultKinds.Crashes);
+        RaftOptions options = PaperPreset.PlainElections with { SnapshotEntries = plan.Options.SnapshotEntries, SnapshotTrailing = 0 };
+        return PartOfRun(plan with
+        {
+            Options = options,
+            Moves = SearchMoves.AnyMembers,
+            LeaseReads = 0,
+            Clients = 0,
+            FaultInterval = TimeSpan.FromMilliseconds(5),
+        });
+    }
+
+    private static Sketch PartOfRun(SearchPlan plan)
+    {
         MoveRecorder? recorder = null;
         SearchRun.Execute(plan, null, new SearchObserver { AtBegin = group => group.Inputs = recorder = new MoveRecorder(group) });
-        DeterministicRandom random = new((ulong)seed);
+        DeterministicRandom random = new((ulong)plan.Seed);
         IEnumerable<Move> moves = recorder!.Moves.Where(move => move is not Move.Clock && random.Chance(0.9));
         return new Sketch(plan.Nodes, plan.Options, [.. moves.Take(random.NextInt32(300))]);
     }

@@ -41,8 +41,8 @@ public sealed class CalmTests
     {
         long calmWrites = Run(static _ => { }).Committed - SearchRun.Execute(Plan with { Moves = SearchMoves.None }).Committed;
 
-        // One before the follower's read, one alone, a burst, those that a follower misses, and the entry of the second leader.
-        Assert.Equal(1 + 1 + 24 + 24 + 1, calmWrites);
+        // One before the follower's read, one alone, a burst, those that a follower misses, and the entries of two further leaders.
+        Assert.Equal(1 + 1 + 24 + 24 + 2, calmWrites);
         Assert.Empty(Run(static _ => { }).Violations);
     }
 
@@ -127,7 +127,7 @@ public sealed class CalmTests
         AssertNear(1_060_000, sums.Messages);
         AssertNear(4_500_000, sums.Bytes);
         AssertNear(12_500, sums.Refusals);
-        AssertNear(143, sums.FailedTransfers);
+        AssertNear(128, sums.FailedTransfers);
 
         static void AssertNear(long usual, long found) => Assert.InRange(found, usual * 0.9, usual * 1.1);
     }

@@ -3,6 +3,9 @@ namespace RaftOrleans.Simulation;
 /// <content>Work on the state that may take long. It runs beside the node's turns, so it delays no heartbeat.</content>
 internal abstract partial class NodeHost
 {
+    /// <summary>All work beside the node begins through it.</summary>
+    public WorkGate Gate { get; } = new();
+
     /// <summary>Whether work on the state takes time in this world, so that the node must lend its state for it.</summary>
     protected abstract bool LendsState { get; }
 

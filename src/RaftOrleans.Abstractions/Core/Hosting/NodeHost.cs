@@ -52,6 +52,7 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
         IsPaused = false;
         _inbox.Clear();
         _waitingBytes = 0;
+        Gate.Clear();
         ForgetWrites();
         LoseCalls(leader);
     }
@@ -112,12 +113,12 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
             CarryOut(output);
             foreach (SnapshotWork work in output.SnapshotWork)
             {
-                Begin(work);
+                Gate.Pass(WorkGate.KindOf(work), (Host: this, work), static held => held.Host.Begin(held.work));
             }
 
             if (output.Loan is { } loan && Core == core)
             {
-                Begin(loan);
+                Gate.Pass(WorkGate.KindOf(loan), (Host: this, loan), static held => held.Host.Begin(held.loan));
             }
 
             if (Core == core && core.Halt is { } halt)

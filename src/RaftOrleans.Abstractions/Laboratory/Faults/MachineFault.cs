@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using RaftOrleans.Simulation;
 using static RaftOrleans.Lab.FaultStep;
 
 namespace RaftOrleans.Lab;
@@ -14,8 +15,11 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
 
     /// <summary>The faults that a status shows.</summary>
     internal static IEnumerable<MachineFault> InForce(NodeStatus node) =>
-        new MachineFault[] { new Slow(node.Id, node.StepTime), new Disk(node.Id, node.Disk), new Clock(node.Id, node.Clock) }
-            .Where(static fault => !fault.IsHarmless);
+        new MachineFault[]
+        {
+            new Slow(node.Id, node.StepTime), new Disk(node.Id, node.Disk), new Clock(node.Id, node.Clock),
+            new Work(node.Id, node.HeldWork),
+        }.Where(static fault => !fault.IsHarmless);
 
     internal abstract NodeStatus ApplyTo(NodeStatus node);
 
@@ -68,6 +72,30 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
         internal override LabEvent EventAt(TimeSpan time) => LabEvents.Slow(time, Node, Time);
 
         internal override void Trace(StepRecorder trace, TimeSpan time, NodeStatus after) => trace.SpeedChanged(time, Node, Time);
+    }
+
+    /// <param name="Held">The kinds of background work that do not begin. Only an exact run on grains takes it.</param>
+    public sealed record Work(NodeId Node, WorkKinds Held) : MachineFault(Node)
+    {
+        internal override string Deed => "hold the background work of a node";
+
+        internal override bool IsHarmless => Held == WorkKinds.None;
+
+        internal override FaultStep Step => new("work", [[Node]], Optional("hold", Held));
+
+        private string Kinds => Prose.List($"{Held}".ToLowerInvariant().Split(", ").Select(static kind => $"'{kind}'"));
+
+        internal override NodeStatus ApplyTo(NodeStatus node) => node with { HeldWork = Held };
+
+        internal override NodeFault? Undo(NodeStatus before, NodeStatus after, NodeStatus now) =>
+            before.HeldWork == after.HeldWork ? null : new Work(now.Id, before.HeldWork);
+
+        internal override MachineFault AddedTo(NodeStatus node) => this with { Held = Held | node.HeldWork };
+
+        internal override MachineFault EndedBy(NodeStatus later) => this with { Held = Held & ~later.HeldWork };
+
+        internal override string Describe(string nodes) =>
+            IsHarmless ? $"the background work of {nodes} continues" : $"the background work {Kinds} of {nodes} waits";
     }
 
     public sealed record Disk(NodeId Node, DiskFaults Faults) : MachineFault(Node)
@@ -176,6 +204,7 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
 }
 
 [JsonDerivedType(typeof(MachineFault.Slow), "slow")]
+[JsonDerivedType(typeof(MachineFault.Work), "work")]
 [JsonDerivedType(typeof(MachineFault.Disk), "disk")]
 [JsonDerivedType(typeof(MachineFault.Clock), "clock")]
 internal abstract partial record Fault;

@@ -166,7 +166,7 @@ internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long 
             IsAsleep = node.IsAsleep,
             Membership = node.Membership,
             MembershipIndex = node.MembershipIndex,
-            EarlierMembership = node.EarlierMembership,
+            EarlierMembership = node.Role == Role.Leader ? node.EarlierMembership : null,
             IsSettled = node.HasSettledMembership,
             IsBehind = node.IsBehind,
             Refill = node.Refill,

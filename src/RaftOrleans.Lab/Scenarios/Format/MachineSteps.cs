@@ -5,6 +5,9 @@ namespace RaftOrleans.Lab;
 /// <summary>The steps that inject a <see cref="MachineFault"/>: their keys, and how they are read.</summary>
 internal static class MachineSteps
 {
+    private static YamlTextShape WorkKind =>
+        YamlTextShape.Word([.. Enum.GetNames<WorkKinds>().Except([nameof(WorkKinds.None)]).Select(ScenarioGrammar.Camel)]);
+
     /// <param name="owners">The key that names the nodes.</param>
     /// <param name="time">A duration.</param>
     public static YamlMapField[] Fields(YamlMapField owners, YamlTextShape time) =>
@@ -27,6 +30,11 @@ internal static class MachineSteps
             owners,
             new YamlMapField("step", time, "How long it takes for every input, at most 1m; 0s for the usual time.", IsRequired: true)),
             "Let a process take long for every input."),
+        new("work", new YamlMapShape("work",
+            owners,
+            new YamlMapField("hold", new YamlEitherShape(WorkKind, new YamlListShape("workKinds", WorkKind, 6)),
+                "The kinds that do not begin; all others continue.")),
+            "Hold background work of a node, so that the node overtakes it. The run is exact."),
         new("clock", new YamlMapShape("clock",
             owners,
             new YamlMapField("offset", YamlTextShape.Duration(TimeSpan.Zero, TimeSpan.FromDays(1), "ms"), "Set it forward by this."),
@@ -40,6 +48,8 @@ internal static class MachineSteps
     {
         "disk" => static (nodes, map) => new ScenarioAction.Disk(nodes, ReadDisk(map)),
         "slow" => static (nodes, map) => new ScenarioAction.Slow(nodes, Time(map.Text("step"))),
+        "work" => static (nodes, map) => new ScenarioAction.Work(
+            nodes, Texts(map["hold"]).Aggregate(WorkKinds.None, static (kinds, word) => kinds | Enumerated<WorkKinds>(word))),
         "clock" => static (nodes, map) =>
             new ScenarioAction.Clock(nodes, new ClockFaults(TimeOrNull(map, "offset") ?? TimeSpan.Zero, Number(map, "drift") ?? 0)),
         _ => null,

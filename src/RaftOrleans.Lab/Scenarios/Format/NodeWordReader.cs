@@ -22,7 +22,7 @@ internal sealed class NodeWordReader(ScenarioProblems problems)
         _ => false,
     };
 
-    /// <remarks>A name may hide <c>followers</c> and <c>crashed</c>, because released files could use both as names.</remarks>
+    /// <remarks>A name may hide the other words for nodes, because released files could use them as names.</remarks>
     public void Name(YamlText text, string path, bool isOne)
     {
         string name = text.Text;
@@ -67,11 +67,13 @@ internal sealed class NodeWordReader(ScenarioProblems problems)
     {
         string? known = IsName(word) || IsRegion(word)
             ? word
-            : ValueText.Word(word, [NodeSet.Others]) ?? NodeSelector.TryParse(word)?.ToString();
+            : ValueText.Word(word, NodeSet.OwnWords) ?? NodeSelector.TryParse(word)?.ToString();
         if (known is null)
         {
             string[] words =
-                [.. otherWords, $"n1 to n{Count}", .. NodeSet.Parts, "followers", "crashed", NodeSet.Others, .. _names.Keys, .. Regions];
+            [
+                .. otherWords, $"n1 to n{Count}", .. NodeSet.Parts, "followers", "crashed", .. NodeSet.OwnWords, .. _names.Keys, .. Regions,
+            ];
             problems.Add(at, path, $"is {(at with { Text = word }).Kind}, which names no node; {Spelling.Advice(word, words)}");
         }
         else if (NodeId.TryParse(word, out NodeId node) && node.Number > Count)

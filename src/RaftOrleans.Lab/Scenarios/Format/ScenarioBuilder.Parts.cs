@@ -222,7 +222,7 @@ internal sealed partial class ScenarioBuilder
             case "vote":
                 return BuildVote((YamlMap)item, path);
             case "membership":
-                return BuildMembership((YamlMap)item, path);
+                return item is YamlMap believed ? BuildMembership(believed, path) : new ScenarioFact.SettledMembership();
             case "voters":
                 return new ScenarioFact.Voters(_nodes.Many(item, path));
             case "term" or "commit" or "log" or "snapshot" or "elections" or "acknowledged" or "inflight" or "applied" or "nextIndex" or "matchIndex":
@@ -245,7 +245,7 @@ internal sealed partial class ScenarioBuilder
                     most,
                     Long((YamlMap)item, "term"));
             case "logs":
-                return new ScenarioFact.EqualLogs();
+                return new ScenarioFact.EqualLogs { Of = item is YamlMap some ? _nodes.ManyOrNull(some, "equal", path) : null };
             case "value":
                 return BuildHasValue((YamlMap)item, path);
             case "writes":

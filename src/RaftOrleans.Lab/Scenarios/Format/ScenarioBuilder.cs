@@ -9,7 +9,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
     private const int DefaultNodes = 3;
 
     private static readonly string[] LastingFaults =
-        ["crash", "pause", "slow", "disk", "clock", "partition", "isolate", "cut", "link", "clog", "failures"];
+        ["crash", "pause", "slow", "work", "disk", "clock", "partition", "isolate", "cut", "link", "clog", "failures"];
 
     private readonly NodeWordReader _nodes = new(problems);
     private readonly HashSet<string> _marks = new(StringComparer.Ordinal);

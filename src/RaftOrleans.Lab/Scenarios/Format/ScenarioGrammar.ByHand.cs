@@ -21,12 +21,12 @@ internal static partial class ScenarioGrammar
             Believers,
             new YamlMapField("is", YamlTextShape.Any("none or a node"), "The candidate, or none.", IsRequired: true) { Alias = "for" }),
             "The vote of nodes in their current term."),
-        new("membership", new YamlMapShape("membership",
+        new("membership", new YamlEitherShape(YamlTextShape.Word("settled"), new YamlMapShape("membership",
             Believers,
             new YamlMapField("voters", Nodes, "All voters; in a joint membership the new ones.", IsRequired: true),
             new YamlMapField("learners", Nodes, "All members without a vote; default any."),
-            new YamlMapField("joint", YamlTextShape.Flag(), "Whether it is joint; default either.")),
-            "The latest membership in the log of nodes, committed or not."),
+            new YamlMapField("joint", YamlTextShape.Flag(), "Whether it is joint; default either."))),
+            "The latest membership in the log of nodes, committed or not. With 'settled', the leader has finished every change."),
     ];
 
     private static YamlMapField Believers => new("of", Nodes, "The nodes.", IsRequired: true) { Alias = "each" };

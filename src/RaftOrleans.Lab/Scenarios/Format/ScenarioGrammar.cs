@@ -64,7 +64,10 @@ internal static partial class ScenarioGrammar
                 "The entry: an index, or mark+1 for the first entry after the longest log at a mark.", IsRequired: true),
             new YamlMapField("term", YamlTextShape.Whole(1, long.MaxValue), "Its term; default the highest at this index.")),
             "How many logs hold an entry."),
-        new("logs", YamlTextShape.Word("equal"), "The logs of all running nodes are equal and committed."),
+        new("logs", new YamlEitherShape(
+            YamlTextShape.Word("equal"),
+            new YamlMapShape("equalLogs", new YamlMapField("equal", Nodes, "The nodes, which must all run.", IsRequired: true))),
+            "The logs of all running nodes, or of some, are equal and committed."),
         new("value", new YamlMapShape("value",
             new YamlMapField("key", Key, "The key.", IsRequired: true),
             new YamlMapField("is", Value, "The value it holds."),

@@ -6,6 +6,7 @@ namespace RaftOrleans.Lab;
 internal static class EndingSteps
 {
     private const string Mark = "calm";
+    private const string StopRemoved = $"crash: {NodeSet.Removed}";
 
     /// <param name="overrun">The task to measure; null to expect progress.</param>
     public static List<string> Of(SketchEnding ending, Overrun? overrun) =>
@@ -24,6 +25,11 @@ internal static class EndingSteps
         if (moves.Any(static move => move is Move.Disk))
         {
             yield return "disk: { node: all }";
+        }
+
+        if (moves.Any(static move => move is Move.Work))
+        {
+            yield return "work: { node: all }";
         }
 
         if (moves.Any(static move => move is Move.Crash or Move.Disk))
@@ -47,20 +53,24 @@ internal static class EndingSteps
             yield return Set(SketchEnding.Key, "background: true");
         }
 
-        yield return $"wait: {Time(ending.Pause)}";
+        yield return ending.StopsRemoved
+            ? $"repeat: {SketchEnding.Rounds}\n    steps:\n      - wait: {Time(ending.Pause / SketchEnding.Rounds)}\n      - {StopRemoved}"
+            : $"wait: {Time(ending.Pause)}";
     }
 
     private static IEnumerable<string> Progress(SketchEnding ending)
     {
         IEnumerable<int> present = Enumerable.Range(1, ending.Sketch.Nodes).Except(ending.Away.Select(static away => away.Node));
-        string members = ending.ChangesMembers ? "[leader, followers]" : List(present.Select(static node => $"n{node}"));
+        string members = ending.ChangesMembers ? NodeSet.Members : List(present.Select(static node => $"n{node}"));
+        if (ending.ChangesMembers)
+        {
+            yield return Expect("membership: settled", ending.Patience);
+        }
+
+        yield return Expect($"logs: {Map($"equal: {members}")}", ending.Patience);
+        yield return $"get: {Map($"key: {SketchEnding.Key}", $"timeout: {Time(ending.Patience)}")}";
         yield return Set(SketchEnding.Key, $"timeout: {Time(ending.Patience)}");
         yield return Expect($"value: {Map($"key: {SketchEnding.Key}", "is: 1", $"of: {members}")}", ending.Patience);
-        yield return Expect($"value: {Map($"key: {SketchEnding.Key}", "is: 1")}", ending.Patience);
-        if (ending.Voters is { } voters)
-        {
-            yield return Expect($"voters: {List(voters.Select(static voter => $"n{voter.Number}"))}", ending.Patience);
-        }
     }
 
     private static IEnumerable<string> Costs(Overrun overrun, SketchEnding ending)
@@ -92,6 +102,13 @@ internal static class EndingSteps
                 $"transfer: {Map("node: follower", "background: true")}\n    as: T",
                 Expect("leader: T", bound.Time),
             ],
+            CalmTask.Failover =>
+            [
+                $"link: {Map("from: all", "to: all", $"delay: {Time(overrun.Delay)}")}",
+                $"mark: {Mark}",
+                "crash: leader",
+                Set(CalmCheck.Key, timeout),
+            ],
             _ =>
             [
                 .. preparation,
@@ -105,6 +122,7 @@ internal static class EndingSteps
         (string Quantity, long? Limit)[] counts = [("term", bound.Terms), ("messages", bound.Messages), ("bytes", bound.Bytes)];
         return
         [
+            .. ending.ChangesMembers ? [StopRemoved, preparation[^1]] : (string[])[],
             .. steps,
             $"wait: {Time(task == CalmTask.Rest ? 2 * bound.Time : bound.Time)}",
             .. counts.Where(static count => count.Limit is not null)

@@ -21,6 +21,14 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
 
     public int Length => Steps.Count + Ending.Count;
 
+    /// <summary>Why it can fail only in the simulator; null if it fails on grains too.</summary>
+    public string? WhyOnlySimulated => Target switch
+    {
+        { Property: SafetyProperty.Conformance or SafetyProperty.Cost } => "grains check fewer rules and count no messages",
+        { Bug: { NeedsSimulator: true } bug } => $"this bug lies in the simulator's {bug.SimulatedPart}",
+        _ => null,
+    };
+
     private string[] Expectations => Target.Property == SafetyProperty.Linearizability
         ? ["safety: holds", "history: linearizable"]
         : ["safety: holds"];
@@ -68,6 +76,7 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
             .. remarks.Select(static remark => $"# {remark}"),
             $"title: A test of {Target.Property}",
             "byHand: true",
+            .. WhyOnlySimulated is { } why ? [$"worlds: [simulated]  # {why}"] : (string[])[],
             "group:",
             $"  nodes: {Nodes}",
             $"  preset: {PaperPreset.Name}",

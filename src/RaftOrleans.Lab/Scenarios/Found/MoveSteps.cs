@@ -32,6 +32,7 @@ internal static class MoveSteps
         Move.Clock clock => $"clock: {Map($"node: {node}", $"offset: {Time(clock.By)}")}",
         Move.Campaign campaign => $"campaign: {(campaign.IsForced ? Map($"node: {node}", "forced: true") : node)}",
         Move.Disk(_, var disk) => $"disk: {Map($"node: {node}", Flag("fail", disk.Fail), Flag("full", disk.Full), Flag("lie", disk.Lie))}",
+        Move.Work(_, var held) => $"work: {Map($"node: {node}", held == WorkKinds.None ? null : $"hold: {Kinds(held)}")}",
         Move.OpenSession => $"openSession: {Map($"name: {session(move.Id)}", $"via: {node}", InBackground)}",
         Move.Transfer transfer => $"transfer: {Map($"node: {Name(transfer.Target)}", $"via: {node}", InBackground)}",
         Move.Members members => $"members: {Map([.. Fields(members.Change), $"via: {node}", InBackground])}",

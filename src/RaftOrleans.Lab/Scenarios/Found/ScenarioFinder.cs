@@ -23,15 +23,20 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
 
     /// <param name="plans">The plans of a failing run of the search, the smallest first.</param>
     /// <returns>Null if no file shows the failure.</returns>
-    public FoundScenario? Find(params SearchPlan[] plans) => Keep(() =>
-    {
-        Unsayable = [.. UnsayableIn(plans[0])];
-        Shrink(SketchSources.Of(plans, target, cancellation));
-    });
+    public FoundScenario? Find(params SearchPlan[] plans) => Find(plans, target.OtherSeeds);
+
+    /// <summary>The same without other seeds, for a search that has further failures.</summary>
+    public FoundScenario? FindInRun(SearchPlan plan) => Find([plan], otherSeeds: 0);
 
     /// <param name="way">A way that the exhaustive search has found.</param>
     /// <returns>Null if no file shows the failure.</returns>
     public FoundScenario? Find(Sketch way) => Keep(() => Shrink([(way, null)]));
+
+    private FoundScenario? Find(SearchPlan[] plans, int otherSeeds) => Keep(() =>
+    {
+        Unsayable = [.. UnsayableIn(plans[0])];
+        Shrink(SketchSources.Of(plans, otherSeeds, target, cancellation));
+    });
 
     private IEnumerable<string> UnsayableIn(SearchPlan plan)
     {
@@ -98,18 +103,13 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
     /// <summary>Removes lines, nodes and options from the file itself, until none can go.</summary>
     private void Shorten(FoundFile file)
     {
-        for (FoundFile? before = Try(file) is null ? file : null; !ReferenceEquals(before, file);)
+        // An ending is fair only to its own steps, group and options.
+        for (FoundFile? before = Try(file) is null || target.NeedsEnding ? file : null; !ReferenceEquals(before, file);)
         {
             before = file;
             for (int place = file.Steps.Count - 1; place >= 0 && !cancellation.IsCancellationRequested; place--)
             {
                 file = Try(file with { Steps = [.. file.Steps.Where((_, other) => other != place)] }) ?? file;
-            }
-
-            // An ending is fair only to its own group and options.
-            if (target.NeedsEnding)
-            {
-                continue;
             }
 
             file = Try(file with { Nodes = file.Nodes - 1 }) ?? file;

@@ -67,7 +67,7 @@ public sealed record Scenario
     /// <summary>Whether no time passes unless a step waits. A step that has nothing to act on is then skipped.</summary>
     internal bool IsByHand { get; init; }
 
-    internal bool PicksEvents => IsByHand || Steps.Any(static step => step.Action?.IsByHand == true);
+    internal bool PicksEvents => IsByHand || Steps.Any(static step => step.Action is { IsByHand: true } or ScenarioAction.Work);
 
     /// <summary>Whether it runs one event at a time. Only then can grains have initial logs or a bug, and are their steps judged.</summary>
     internal bool IsExact => SaysExact || Group.SimulatedOnly is not null || ExpectsViolation || PicksEvents;

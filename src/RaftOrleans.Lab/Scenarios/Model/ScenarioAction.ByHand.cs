@@ -39,6 +39,16 @@ public abstract partial record ScenarioAction
         public override NodeSet? Subject => Node;
     }
 
+    /// <summary>Holds some kinds of a node's background work, and releases all others.</summary>
+    internal sealed record Work(NodeSet Node, WorkKinds Held) : ScenarioAction
+    {
+        public override IEnumerable<ScenarioFault> Faults => Held == WorkKinds.None ? [] : [ScenarioFault.SlowProcess];
+
+        public override NodeSet? Subject => Node;
+
+        internal override MachineFault Machine => new MachineFault.Work(NodeId.None, Held);
+    }
+
     /// <summary>Waits for the end of an open call.</summary>
     /// <param name="Call">That call, with the outcome that this step expects.</param>
     internal sealed record Answer(ScenarioAction Call) : ScenarioAction;

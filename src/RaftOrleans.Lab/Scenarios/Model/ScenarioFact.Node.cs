@@ -12,6 +12,14 @@ public abstract partial record ScenarioFact
             $"{(Of.IsSeveral ? "each of " : "")}{Of.InWords} has {(For is null ? "not voted in its term" : $"voted for {For.InWords}")}";
     }
 
+    /// <summary>The leader has committed its membership, which is not joint and has no joining node.</summary>
+    internal sealed record SettledMembership : ScenarioFact
+    {
+        public override bool IsSeen => true;
+
+        public override string Statement => "the members no longer change";
+    }
+
     /// <summary>The latest membership in the log of nodes, committed or not.</summary>
     /// <param name="Learners">All members without a vote; null for any.</param>
     /// <param name="IsJoint">Null for either.</param>

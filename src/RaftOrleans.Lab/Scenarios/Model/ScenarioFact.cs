@@ -155,7 +155,10 @@ public abstract partial record ScenarioFact
     /// <summary>The logs of all running nodes are equal, entry by entry, and known to be committed to their end.</summary>
     public sealed record EqualLogs : ScenarioFact
     {
-        public override string Statement => "the logs of all running nodes are equal and committed";
+        public override string Statement => $"the logs of {Of?.InWords ?? "all running nodes"} are equal and committed";
+
+        /// <summary>Null for all running nodes.</summary>
+        internal NodeSet? Of { get; init; }
     }
 
     /// <param name="Json">The value as JSON text; null for an absent key.</param>
@@ -267,6 +270,15 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
     /// <summary>The word for those that are not mentioned yet.</summary>
     public const string Others = "others";
 
+    /// <summary>The word for the leader and its followers, however many there are.</summary>
+    internal const string Members = "members";
+
+    /// <summary>The word for the <see cref="RemovedNodes"/>, of which there may be none.</summary>
+    internal const string Removed = "removed";
+
+    /// <summary>The words that only scenarios know.</summary>
+    internal static string[] OwnWords { get; } = [Others, Members, Removed];
+
     public static IReadOnlyList<string> Parts { get; } = ["leader", "follower", "random", "all"];
 
     /// <summary>The words that stand for the nodes of a region.</summary>
@@ -278,7 +290,8 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
     {
         _ when Regions.Contains(word) => $"the nodes in {word}",
         "all" => "all nodes",
-        "leader" or "followers" or Others => $"the {word}",
+        "leader" or "followers" or Others or Members => $"the {word}",
+        Removed => "the removed nodes",
         "follower" => "a follower",
 
         // A name such as rest or top would read as a part of the sentence.
@@ -286,7 +299,7 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
         _ => word,
     }));
 
-    internal static bool MeansSeveral(string word) => word == Others || NodeSelector.TryParse(word)?.IsMany == true;
+    internal static bool MeansSeveral(string word) => OwnWords.Contains(word) || NodeSelector.TryParse(word)?.IsMany == true;
 
     public override string ToString() => string.Join(", ", Words);
 

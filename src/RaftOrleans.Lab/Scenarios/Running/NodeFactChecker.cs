@@ -11,6 +11,18 @@ internal sealed class NodeFactChecker(ScenarioRoles roles, GroupStatus status)
             : $"has voted for {roles.Describe(node.VotedFor)} in term {node.Term}");
     }
 
+    public Finding CheckSettled()
+    {
+        if (status.Leader.IsNone || status.Node(status.Leader) is not { Membership: { } membership } leader)
+        {
+            return new Finding(false, "there is no leader to ask");
+        }
+
+        string known = leader.MembershipIndex <= leader.CommitIndex ? "committed" : "uncommitted";
+        return new Finding(
+            leader.HasSettledMembership && membership.Joining.IsEmpty, $"{leader.Id} has the {known} membership {membership}");
+    }
+
     public Finding Check(ScenarioFact.HasMembership fact) => Each(
         fact.Of,
         node => node.Membership is { } known && Are(known.Voters, fact.Voting) && known.IsJoint == (fact.IsJoint ?? known.IsJoint)

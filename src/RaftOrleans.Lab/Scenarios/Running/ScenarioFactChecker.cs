@@ -28,6 +28,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
                 ScenarioFact.Traffic traffic => Check(traffic),
                 ScenarioFact.Gap gap => Check(gap),
                 ScenarioFact.Copies copies => await _logs.CheckAsync(copies, status),
+                ScenarioFact.SettledMembership => new NodeFactChecker(run.Roles, status).CheckSettled(),
+                ScenarioFact.EqualLogs { Of: { } some } => await _logs.CheckEqualAsync(some, status),
                 ScenarioFact.EqualLogs => await _logs.CheckEqualAsync(status),
                 ScenarioFact.HasValue value => await CheckAsync(value, status),
                 ScenarioFact.WritesAreKept => await _logs.CheckWritesAsync(status),

@@ -25,6 +25,14 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
         return new Finding(holds, copies.Count == 0 ? $"no node stores {entry}" : $"{entry} is stored on {run.Roles.List(copies)}");
     }
 
+    public async Task<Finding> CheckEqualAsync(NodeSet some, GroupStatus status)
+    {
+        NodeStatus[] nodes = [.. run.Roles.Resolve(some, status, [], static _ => true).Select(status.Node)];
+        return Array.Find(nodes, static node => node.Health != NodeHealth.Running) is { } down
+            ? new Finding(false, $"{run.Roles.Describe(down.Id)} does not run")
+            : await CheckEqualAsync(status with { Nodes = nodes });
+    }
+
     /// <summary>Whether every acknowledged write is committed, at its index, in the log of every running node.</summary>
     public async Task<Finding> CheckWritesAsync(GroupStatus status)
     {

@@ -103,6 +103,18 @@ internal sealed class ScenarioRoles(Random random, NetworkLayout? layout)
             return named;
         }
 
+        if (word == NodeSet.Removed)
+        {
+            return [.. RemovedNodes.In(status.Nodes).Where(node => fits(status.Node(node)))];
+        }
+
+        if (word == NodeSet.Members)
+        {
+            Membership membership = GroupMembers.Of(status.Nodes);
+            NodeId[] members = [.. status.Nodes.Where(node => membership.Contains(node.Id) && fits(node)).Select(static node => node.Id)];
+            return members.Length > 0 ? members : throw new LabException(LabFailure.Conflict, "the step applies to no member right now");
+        }
+
         if (word == NodeSet.Others)
         {
             List<NodeId> others = [.. status.Nodes.Select(node => node.Id).Where(node => !taken.Contains(node))];

@@ -49,11 +49,14 @@ internal static class SavedYaml
         action.Fault?.Step.Fields.Select(static field => field.Value is null ? null : $"{field.Key}: {Value(field.Value)}")
         ?? action.Flags.Select(static flag => $"{flag}: true");
 
+    public static string Kinds(WorkKinds kinds) => OneOrList($"{kinds}".ToLowerInvariant().Split(", "));
+
     private static string Value(object value) => value switch
     {
         TimeSpan time => Time(time),
         double number => Number(number),
         MessageTypes messages => OneOrList($"{messages}".Split(", ")),
+        WorkKinds kinds => Kinds(kinds),
         Enum word => Word(word),
         _ => GroupOptions.Format(value),
     };

@@ -56,6 +56,9 @@ internal abstract record Move(int Node)
 
     public sealed record Disk(int Node, DiskFaults Faults) : Move(Node);
 
+    /// <param name="Held">The kinds of background work that wait from now on.</param>
+    public sealed record Work(int Node, WorkKinds Held) : Move(Node);
+
     /// <summary>The node keeps a fault when all others are healed.</summary>
     public sealed record StayAway(int Node, Absence How) : Move(Node);
 

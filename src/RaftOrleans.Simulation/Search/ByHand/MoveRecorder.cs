@@ -109,6 +109,8 @@ internal sealed class MoveRecorder(SimulatedGroup group) : IInputWatcher
     public void DiskChanged(SimulatedNode node) => Add(node, new Move.Disk(
         node.Id.Number, new DiskFaults(Fail: node.DiskTrouble.Fails, Full: node.DiskTrouble.IsFull, Lie: node.DiskTrouble.Lies)));
 
+    public void WorkHeld(SimulatedNode node) => Add(node, new Move.Work(node.Id.Number, node.Injected.HeldWork));
+
     private static Move.Call WriteOf(SimulatedNode node, ReadOnlyMemory<byte> command)
     {
         KeyValueCommandView.Read(command, out KeyValueCommandView write);

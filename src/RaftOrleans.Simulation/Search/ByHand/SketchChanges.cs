@@ -74,6 +74,7 @@ internal static class SketchChanges
         static move => move is Move.Crash or Move.Restart or Move.Wipe,
         static move => move is Move.Members or Move.Add,
         static move => move is Move.Disk,
+        static move => move is Move.Work,
     }.Select(isLeftOut => Map(sketch, move => isLeftOut(move) ? null : move));
 
     /// <summary>Two nodes go together too, because one less may not change the size of a majority.</summary>

@@ -9,7 +9,10 @@ internal sealed record SketchEnding(Sketch Sketch)
     public const string Key = "progress";
 
     /// <summary>Each election succeeds at least every second time, so this many fail in a row once in a million million runs.</summary>
-    private const int Elections = 40;
+    public const int Elections = 40;
+
+    /// <summary>How often removed nodes are stopped during the <see cref="Pause"/>. A removal may be committed in its course.</summary>
+    public const int Rounds = 4;
 
     /// <summary>Enough to send the longest log of a file one entry at a time.</summary>
     private static readonly TimeSpan LeastPatience = TimeSpan.FromSeconds(2);
@@ -25,11 +28,10 @@ internal sealed record SketchEnding(Sketch Sketch)
     public TimeSpan Patience =>
         TimeSpan.FromTicks(Math.Max((Sketch.Options.LongestTimeout(Founders.Voters) * Elections).Ticks, LeastPatience.Ticks));
 
-    /// <summary>How long the group may settle before the write.</summary>
+    /// <summary>How long the group may settle before anything is expected.</summary>
     public TimeSpan Pause => Patience / 4;
 
-    /// <summary>The voters that a change has not reached, if that is how the run fails; otherwise null.</summary>
-    public IReadOnlyList<NodeId>? Voters { get; private set; }
+    public bool StopsRemoved => ChangesMembers && RemovedNodeStopper.IsNeededWith(Sketch.Options);
 
     /// <summary>The task that costs too much, if that is how the run fails; otherwise null.</summary>
     public Overrun? Overrun { get; private set; }
@@ -56,6 +58,7 @@ internal sealed record SketchEnding(Sketch Sketch)
                 group.Inject(new MachineFault.Disk(node.Id, DiskFaults.None));
             }
 
+            node.HoldWork(WorkKinds.None);
             FaultInjector.Revive(node);
         }
 
@@ -66,14 +69,22 @@ internal sealed record SketchEnding(Sketch Sketch)
         }
         else if (checksCost && Away is [] && CalmCheck.Fits(group))
         {
-            foreach (SimulatedNode stranger in group.Nodes.Where(node => group.Leader?.Core!.Membership.Contains(node.Id) == false))
-            {
-                stranger.Crash();
-            }
-
+            // The word 'follower' of a file may mean a learner after a change.
             CalmCheck calm = new(group, Patience);
-            calm.Run();
+            calm.Run(measuresFollowers: !ChangesMembers);
             Overrun = calm.Overrun;
+        }
+    }
+
+    private void Wait(SimulatedGroup group)
+    {
+        for (int round = 0; round < Rounds; round++)
+        {
+            group.World.RunUntil(() => group.Violations.Count > 0, Pause / Rounds);
+            if (StopsRemoved)
+            {
+                new RemovedNodeStopper(group).Stop();
+            }
         }
     }
 
@@ -86,15 +97,15 @@ internal sealed record SketchEnding(Sketch Sketch)
             Write(static _ => { });
         }
 
-        group.World.RunUntil(() => group.Violations.Count > 0, Pause);
+        Wait(group);
         return this switch
         {
-            _ when !Await(() => written > 0, () => Write(answer => written = Math.Max(written, answer.Index))) => "no write is answered",
-            _ when !Await(HaveApplied) => "a member does not catch up",
-
-            // A read makes the leader send, which would hide a member that it has forgotten.
-            _ when !Await(() => hasRead, Read) => "no read is answered",
+            // A call makes the leader send, which would hide a member that it has forgotten.
             _ when ChangesMembers && !Await(HasSettled) => "the members are still changing",
+            _ when !Await(HaveEqualLogs) => "without a write, a member does not catch up",
+            _ when !Await(() => hasRead, Read) => "no read is answered",
+            _ when !Await(() => written > 0, () => Write(answer => written = Math.Max(written, answer.Index))) => "no write is answered",
+            _ when !Await(() => Present().All(node => node.Core?.LastApplied >= written)) => "a member does not catch up",
             _ => null,
         };
 
@@ -117,18 +128,14 @@ internal sealed record SketchEnding(Sketch Sketch)
             }
         }
 
-        bool HaveApplied() => group.Leader is { Core: { } leader } && group.Nodes
-            .Where(node => leader.Membership.Contains(node.Id) && !Array.Exists(Away, away => away.Node == node.Id.Number))
-            .All(node => node.Core?.LastApplied >= written);
+        IEnumerable<SimulatedNode> Present() => group.Nodes.Where(node =>
+            group.Leader?.Core!.Membership.Contains(node.Id) != false && !Array.Exists(Away, away => away.Node == node.Id.Number));
 
-        bool HasSettled()
-        {
-            RaftNode? leader = group.Leader?.Core;
-            bool hasSettled = leader is { Membership: { IsJoint: false, Joining.IsEmpty: true } }
-                && leader.MembershipIndex <= leader.CommitIndex;
-            Voters = hasSettled || leader is null ? null : [.. leader.Membership.Voters.Union(leader.Membership.Joining)];
-            return hasSettled;
-        }
+        bool HaveEqualLogs() => group.Leader is { Core.Log.LastIndex: var last }
+            && Present().All(node => node.Core?.Log.LastIndex == last && node.Core.CommitIndex == last);
+
+        bool HasSettled() => group.Leader?.Core is { Membership: { IsJoint: false, Joining.IsEmpty: true } } leader
+            && leader.MembershipIndex <= leader.CommitIndex;
 
         bool Await(Func<bool> condition, Action? call = null)
         {

@@ -162,6 +162,7 @@ internal sealed class SketchRun
             Move.Restart when node.Core is null && !node.DiskTrouble.Fails => new ProcessFault.Restart(node.Id),
             Move.Wipe => new ProcessFault.Wipe(node.Id),
             Move.Disk(_, var disk) when disk != SimulatedStatus.DiskOf(node) => new MachineFault.Disk(node.Id, disk),
+            Move.Work(_, var held) when held != node.Injected.HeldWork => new MachineFault.Work(node.Id, held),
             Move.Clock(_, var by) when node.Core is not null => new MachineFault.Clock(node.Id, new ClockFaults(by)),
             _ => null,
         };

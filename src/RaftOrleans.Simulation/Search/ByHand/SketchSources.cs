@@ -7,10 +7,12 @@ namespace RaftOrleans.Simulation;
 internal static class SketchSources
 {
     /// <param name="plans">The plans of the failure, the smallest first. The last one is varied.</param>
-    public static IEnumerable<(Sketch Sketch, long? Seed)> Of(SearchPlan[] plans, SketchTarget target, CancellationToken cancellation)
+    /// <param name="otherSeeds">With how many further seeds.</param>
+    public static IEnumerable<(Sketch Sketch, long? Seed)> Of(
+        SearchPlan[] plans, int otherSeeds, SketchTarget target, CancellationToken cancellation)
     {
         SearchPlan whole = plans[^1];
-        IEnumerable<SearchPlan> others = Enumerable.Range(1, target.OtherSeeds)
+        IEnumerable<SearchPlan> others = Enumerable.Range(1, otherSeeds)
             .Select(more => whole with { Seed = whole.Seed + more, Schedule = null });
         foreach (SearchPlan plan in plans.Concat(others.TakeWhile(_ => !cancellation.IsCancellationRequested)))
         {

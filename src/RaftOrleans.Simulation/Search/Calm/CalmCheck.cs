@@ -11,11 +11,16 @@ internal enum CalmTask
     Writes,
     Transfer,
     Repair,
+    Failover,
 }
 
 /// <summary>A task that has passed its bound.</summary>
 /// <param name="Writes">How many writes it has made, or has made a follower miss.</param>
-internal sealed record Overrun(CalmTask Task, int Writes, CostBound Bound);
+internal sealed record Overrun(CalmTask Task, int Writes, CostBound Bound)
+{
+    /// <summary>What each link adds to its messages during the task.</summary>
+    public TimeSpan Delay { get; init; }
+}
 
 /// <summary>
 /// Gives a healed group one task after the other, and reports one that costs more than its <see cref="CostBounds"/>. A group that gets
@@ -53,7 +58,8 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
     public static bool Fits(SimulatedGroup group) => group.Settings is { Guest: null, Options.Variant: null, StateTime.Ticks: 0 }
         && group.Settings.Options.SleepAfter == TimeSpan.Zero && group.Nodes.All(static node => node.DiskStall == TimeSpan.Zero);
 
-    public void Run()
+    /// <param name="measuresFollowers">False leaves out the tasks that name a voter besides the leader.</param>
+    public void Run(bool measuresFollowers)
     {
         if (!Quieten() || !Measure(CalmTask.Rest, 0, Bounds.Rest(), static () => static () => true)
             || !Measure(CalmTask.Read, 0, Bounds.Read(), () => Read(Leader)))
@@ -61,12 +67,12 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
             return;
         }
 
-        SimulatedNode[] voters = [.. Leader.Core!.Membership.Voters.Select(group.Node).Where(node => node != Leader)];
+        SimulatedNode[] voters = [.. Leader.Core!.Membership.Voters.Select(group.Node).Where(node => node != Leader && measuresFollowers)];
         bool hasPassed = (voters is [] || MeasureFollowerRead(voters[0]))
             && MeasureWrites(1) && MeasureWrites(BurstSize());
-        if (hasPassed && voters is [var absent, var successor, ..])
+        if (hasPassed && voters is [var absent, var successor, ..] && MeasureRepair(absent, successor) && World.Options.Revision >= 4)
         {
-            MeasureRepair(absent, successor);
+            Overrun = new FailoverCheck(group, Latency, Sync).Run(patience);
         }
     }
 
@@ -78,6 +84,12 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
         TimeSpan end = World.Now + patience;
         while (World.Now < end && group.Violations.Count == 0)
         {
+            // Even a removed node that does no harm sends messages.
+            if (World.Options.Revision >= 4)
+            {
+                new RemovedNodeStopper(group).Stop();
+            }
+
             foreach (SimulatedLink link in group.Links)
             {
                 link.Cut();
@@ -91,7 +103,7 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
                 return group.Violations.Count == 0;
             }
 
-            Await(IsSettled, patience);
+            Await(IsSettled, World.Options.Revision >= 4 ? Options.ElectionTimeoutMax : patience);
         }
 
         ReportStuck("no leader keeps all members for an election timeout");
@@ -121,7 +133,7 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
     private bool MeasureWrites(int count) => Measure(CalmTask.Writes, count, Bounds.Writes(count, Command.Length), () => Write(count));
 
     /// <summary>After a transfer, the leader knows nothing of the log of the follower that comes back.</summary>
-    private void MeasureRepair(SimulatedNode absent, SimulatedNode successor)
+    private bool MeasureRepair(SimulatedNode absent, SimulatedNode successor)
     {
         long last = absent.Core!.Log.LastIndex;
         absent.Crash();
@@ -129,18 +141,19 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
         {
             if (!RequireWrite())
             {
-                return;
+                return false;
             }
         }
 
         if (!RequireSettled() || !Measure(CalmTask.Transfer, ManyWrites, Bounds.Transfer(), () => TransferTo(successor)))
         {
-            return;
+            return false;
         }
 
         RaftNode leader = Leader.Core!;
         long snapshot = leader.Log.Base.Index > last ? leader.Snapshot!.Length : 0;
-        Measure(CalmTask.Repair, ManyWrites, Bounds.Repair((int)(leader.Log.LastIndex - last), Command.Length, snapshot), () =>
+        CostBound bound = Bounds.Repair((int)(leader.Log.LastIndex - last), Command.Length, snapshot);
+        return Measure(CalmTask.Repair, ManyWrites, bound, () =>
         {
             absent.Start();
             return () => absent.Core?.LastApplied == leader.Log.LastIndex;

@@ -3,8 +3,9 @@ namespace RaftOrleans.Simulation;
 /// <summary>What a task of a calm group may cost.</summary>
 /// <param name="Time">Until it is done.</param>
 /// <param name="Terms">Like the messages and bytes, they count for twice that time, so that late work counts too.</param>
+/// <param name="Messages">Null for no bound.</param>
 /// <param name="Bytes">Null for no bound.</param>
-internal sealed record CostBound(TimeSpan Time, long Terms, long Messages, long? Bytes);
+internal sealed record CostBound(TimeSpan Time, long Terms, long? Messages, long? Bytes);
 
 /// <summary>Works out the bounds from the options, the logs, and the slowest message and write of a world without faults.</summary>
 /// <param name="peers">How many members the leader has besides itself.</param>
@@ -37,6 +38,18 @@ internal sealed class CostBounds(RaftOptions options, TimeSpan latency, TimeSpan
 
     /// <summary>The request, one election and the new leader's first entry. Its probes of an absent follower have any size.</summary>
     public CostBound Transfer() => Bound(3 * Round, terms: 1, exchanges: 1 + (3 * peers), bytes: null);
+
+    /// <summary>
+    /// All voters have the same log, so an election fails only if two stand in one term. One more may come too early for voters that
+    /// still keep to the old leader. Each takes a timeout, a PreVote and a vote, and then the winner commits an entry.
+    /// </summary>
+    /// <param name="contested">The terms with several candidates.</param>
+    public CostBound Failover(int contested)
+    {
+        int elections = 1 + contested + (options.LeaderStickiness ? 1 : 0);
+        TimeSpan each = (options.ElectionTimeoutMax * options.LeaseDriftBound) + (2 * Round);
+        return new CostBound((elections * each) + (2 * Round), elections, Messages: null, Bytes: null);
+    }
 
     /// <summary>
     /// A follower comes back, is found by a heartbeat, gets what it lacks, and learns from the next one that this is committed.

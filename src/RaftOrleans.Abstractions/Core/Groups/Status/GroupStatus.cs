@@ -142,8 +142,20 @@ public sealed record NodeStatus
     /// <summary>Whether the node itself knows that it is no current copy: see <see cref="RaftNode.IsDiskBehind"/> and <see cref="RaftNode.HasMatched"/>.</summary>
     internal bool IsBehind { get; init; }
 
-    /// <summary>See <see cref="RaftNode.EarlierMembership"/>. Like <see cref="IsBehind"/>, it does not leave the node's silo.</summary>
+    /// <inheritdoc cref="RaftNode.EarlierMembership"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal Membership? EarlierMembership { get; init; }
+
+    /// <summary>The term of the last entry of its log.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal long LastTerm { get; init; }
+
+    /// <summary>The kinds of background work that a fault holds.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal Simulation.WorkKinds HeldWork { get; init; }
 
     /// <summary>The snapshot that it is receiving; null for none.</summary>
     [JsonInclude]
@@ -281,7 +293,8 @@ public static class NodeStatuses
             Peers = core.Role == Role.Leader ? [.. core.Followers.Select(follower => PeerStatusOf(follower, core))] : [],
             Refill = core.IncomingSnapshot is var (received, size) ? new Refill(received, size) : null,
             IsBehind = core.IsDiskBehind || !core.HasMatched,
-            EarlierMembership = core.Role == Role.Leader ? core.EarlierMembership : null,
+            EarlierMembership = core.EarlierMembership,
+            LastTerm = core.Log.LastTerm,
         };
 
     private static PeerStatus PeerStatusOf(FollowerProgress progress, RaftNode leader) => new(
