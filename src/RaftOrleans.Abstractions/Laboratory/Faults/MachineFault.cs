@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using RaftOrleans.Simulation;
 using static RaftOrleans.Lab.FaultStep;
 
 namespace RaftOrleans.Lab;

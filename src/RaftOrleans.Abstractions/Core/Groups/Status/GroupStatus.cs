@@ -155,7 +155,7 @@ public sealed record NodeStatus
     /// <summary>The kinds of background work that a fault holds.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    internal Simulation.WorkKinds HeldWork { get; init; }
+    internal WorkKinds HeldWork { get; init; }
 
     /// <summary>The snapshot that it is receiving; null for none.</summary>
     [JsonInclude]
