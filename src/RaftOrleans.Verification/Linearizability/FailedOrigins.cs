@@ -8,23 +8,28 @@ namespace RaftOrleans.Verification;
 /// </summary>
 internal static class FailedOrigins
 {
-    /// <summary>Adds the latest failed write of each value that the blocked operation has seen, and that no other operation wrote.</summary>
+    /// <summary>One shows the cause, and a list may have thousands.</summary>
+    private const int MaxShown = 3;
+
+    /// <summary>Adds the latest failed write of values that the blocked operation has seen, and that no other operation wrote.</summary>
     public static LinearizabilityViolation AddTo(LinearizabilityViolation violation, IReadOnlyList<Operation> history)
     {
         Operation reader = violation.Blocked;
-        string? seen = reader.Function == OperationFunction.Read ? reader.Output : reader.From;
-        if (seen is null || reader.IsRefusedCas)
+        if (reader.Function is not (OperationFunction.Read or OperationFunction.Cas) || reader.IsRefusedCas)
         {
             return violation;
         }
 
-        ILookup<(bool, string), Operation> writes = history
-            .Where(write => write.Key == violation.Key && write.Value is not null && write.Call <= (reader.Return ?? long.MaxValue))
-            .ToLookup(static write => (write.Function == OperationFunction.Append, write.Value!));
-        IEnumerable<Operation> origins = ElementsOf(seen).Distinct().Select(element => writes[(true, element)])
+        // A delete is the write of no value.
+        string? seen = reader.Function == OperationFunction.Read ? reader.Output : reader.From;
+        ILookup<(bool, string?), Operation> writes = history
+            .Where(write => write.Key == violation.Key && write.Call <= (reader.Return ?? long.MaxValue))
+            .Where(static write => write.Function != OperationFunction.Read && !write.IsRefusedCas)
+            .ToLookup(static write => (write.Function == OperationFunction.Append, write.Value));
+        IEnumerable<Operation> origins = ElementsOf(seen ?? "null").Distinct().Select(element => writes[(true, element)])
             .Prepend(writes[(false, seen)])
             .Where(static same => same.All(static write => write.Outcome == OperationOutcome.Fail))
-            .Select(static same => same.MaxBy(static write => write.Call)).OfType<Operation>();
+            .Select(static same => same.MaxBy(static write => write.Call)).OfType<Operation>().Take(MaxShown);
         return violation with { Operations = [.. violation.Operations.Concat(origins).OrderBy(static operation => operation.Call)] };
     }
 

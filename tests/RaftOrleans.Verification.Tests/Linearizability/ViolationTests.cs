@@ -41,6 +41,10 @@ public class ViolationTests
 
         Operation appended = Append(0, 2, 3, "2").Failed();
         Assert.Contains(appended, AssertNo(Append(0, 0, 1, "1"), appended, Read(1, 4, 5, "[1,2]")).Operations);
+        Assert.Contains(failed, AssertNo(failed, Cas(2, 4, 5, "3", "7", isSwapped: false), Read(1, 6, 7, "7")).Operations);
+
+        Operation deleted = Delete(0, 2, 3).Failed();
+        Assert.Contains(deleted, AssertNo(Write(0, 0, 1, "1"), deleted, Read(1, 4, 5, null)).Operations);
     }
 
     [Fact]
