@@ -47,6 +47,9 @@ internal sealed class SimulatedProcess : ClientRuntime
 
     public bool IsFrozen { get; private set; }
 
+    /// <summary>How often it has been frozen.</summary>
+    public int Freezes { get; private set; }
+
     public bool IsDead { get; private set; }
 
     public override bool IsThreadFree => true;
@@ -87,7 +90,7 @@ internal sealed class SimulatedProcess : ClientRuntime
         return done.Task;
     }
 
-    public void Freeze() => IsFrozen = true;
+    public void Freeze() => (IsFrozen, Freezes) = (true, Freezes + 1);
 
     /// <summary>Continues the process. Its timers and the answers that have arrived come in any order.</summary>
     public void Thaw()

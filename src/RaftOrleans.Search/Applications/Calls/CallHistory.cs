@@ -15,6 +15,7 @@ internal sealed class CallHistory(ApplicationWorld world)
     private readonly List<Operation> _operations = [];
     private readonly List<(Operation Append, CommandWay Way, ProposalAnswer Answer)> _appends = [];
     private readonly List<(ReadConsistency Consistency, string[] Values)> _lists = [];
+    private readonly SortedSet<string> _registers = new(StringComparer.Ordinal);
 
     public Operation Begin(int caller, OperationFunction function, string key) =>
         new() { Client = caller, Function = function, Key = key, Call = world.Now.Ticks, Outcome = OperationOutcome.Info };
@@ -53,6 +54,10 @@ internal sealed class CallHistory(ApplicationWorld world)
             CheckAge(read, request, answer.Index, values);
             _lists.Add((request.Consistency, values));
         }
+        else if (value is not null)
+        {
+            _registers.Add(value);
+        }
 
         return value;
     }
@@ -67,6 +72,11 @@ internal sealed class CallHistory(ApplicationWorld world)
             world.Require(longest.AsSpan().StartsWith(values), WeakReads, () => $"a read ({consistency}) gets a list that never was");
         }
 
+        IEnumerable<string?> written = _operations
+            .Where(static write => write is { Key: Register, Outcome: not OperationOutcome.Fail, IsRefusedCas: false })
+            .Select(static write => write.Value);
+        string? unwritten = _registers.Except(written).FirstOrDefault();
+        world.Require(unwritten is null, TrueOutcomes, () => $"a read has got {unwritten}, whose write was refused or never made");
         LinearizabilityResult result =
             LinearizabilityChecker.Check(new OperationHistory(_operations), new LinearizabilityOptions { MaxSteps = CheckerSteps });
         world.Require(result.Violation is null, Linearizable, () => $"{result.Violation}");

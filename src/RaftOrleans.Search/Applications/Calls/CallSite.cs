@@ -8,6 +8,9 @@ internal sealed class CallSite(ApplicationWorld world, SimulatedProcess process,
     /// <summary>The client looks at its deadlines in ticks, and asks the nodes for the reason before it throws.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
+    /// <summary>A process that has just been thawed takes this long for its timers.</summary>
+    private static readonly TimeSpan CancelGrace = TimeSpan.FromMilliseconds(2);
+
     public ApplicationWorld World => world;
 
     public SimulatedProcess Process => process;
@@ -43,7 +46,8 @@ internal sealed class CallSite(ApplicationWorld world, SimulatedProcess process,
         {
             return await CallAsync(arguments, call);
         }
-        catch (Exception failure) when (failure is LabException || failure.IsNotApplied)
+        catch (Exception failure) when (failure is LabException { Reason: LabFailure.Unavailable or LabFailure.Conflict }
+            || failure.IsNotApplied)
         {
             return ProposalAnswer.Refused(NodeId.None, failure.Message);
         }
@@ -60,7 +64,8 @@ internal sealed class CallSite(ApplicationWorld world, SimulatedProcess process,
         {
             return await CallAsync(arguments, call) is { Outcome: ReadOutcome.Answered } answer ? answer : null;
         }
-        catch (Exception failure) when (failure is LabException or TimeoutException or OperationCanceledException)
+        catch (Exception failure) when (failure
+            is LabException { Reason: LabFailure.Unavailable } or TimeoutException or OperationCanceledException)
         {
             return null;
         }
@@ -81,7 +86,8 @@ internal sealed class CallSite(ApplicationWorld world, SimulatedProcess process,
             process.After(time, cancellation.Cancel);
         }
 
-        TimeSpan began = world.Now;
+        (TimeSpan began, int freezes) = (world.Now, process.IsFrozen ? -1 : process.Freezes);
+        TimeSpan limit = arguments.CancelAfter < arguments.Within ? arguments.CancelAfter.Value + CancelGrace : arguments.Within + Grace;
         try
         {
             return await call(cancellation.Token);
@@ -90,9 +96,7 @@ internal sealed class CallSite(ApplicationWorld world, SimulatedProcess process,
         {
             TimeSpan took = world.Now - began;
             world.Require(
-                took <= arguments.Within + Grace || world.Plan.Has(ApplicationFaults.Freezes),
-                InTime,
-                () => $"a call of caller {number} with a limit of {arguments.Within} has taken {took}");
+                took <= limit || process.Freezes != freezes, InTime, () => $"a call of caller {number} with {arguments} has taken {took}");
         }
     }
 }

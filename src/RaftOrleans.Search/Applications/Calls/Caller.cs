@@ -114,7 +114,8 @@ internal sealed class Caller(CallSite site, CallHistory history, GroupRequests r
             CommandWay.Plain => site.WriteAsync(with, token => client.ProposeAsync(command, with.Via, with.Within, token)),
             CommandWay.Named => RequestAgainAsync(new NamedCommandRequest(new CommandId(site.World.Now.Ticks + 1, site.Number), command)),
             CommandWay.Session => SendInSessionAsync(command),
-            CommandWay.Once => site.WriteAsync(with, async _ => (await client.ProposeOnceAsync(command, with.Within)).Answer),
+            CommandWay.Once => site.WriteAsync(
+                with with { CancelAfter = null }, async _ => (await client.ProposeOnceAsync(command, with.Within)).Answer),
             _ => site.WriteAsync(with, async token =>
                 ProposalAnswer.Applied(0, await client.SendAsync(command, token, client.Now + with.Within), NodeId.None)),
         };

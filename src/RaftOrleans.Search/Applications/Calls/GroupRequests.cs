@@ -3,11 +3,11 @@ namespace RaftOrleans.Simulation;
 /// <summary>Makes the requests about the group itself, and checks their outcomes against what the nodes have done.</summary>
 internal sealed class GroupRequests
 {
-    private const int MaxLearners = 2;
+    private const int MaxAdded = 2;
 
     private readonly ApplicationWorld _world;
     private readonly SortedSet<NodeId> _leaders = [];
-    private readonly List<(NodeId Node, ProposalOutcome Outcome)> _learners = [];
+    private readonly List<(NodeId Node, ProposalOutcome Outcome)> _changes = [];
     private readonly SortedSet<NodeId> _members = [];
     private int _added;
 
@@ -18,13 +18,13 @@ internal sealed class GroupRequests
     }
 
     /// <summary>Changes of the faults would add and remove the same nodes.</summary>
-    private bool MayAddLearner => _added < MaxLearners && (_world.Plan.Nodes.Faults & ApplicationPlan.ChangesMembers) == FaultKinds.None;
+    private bool MayAdd => _added < MaxAdded && (_world.Plan.Nodes.Faults & ApplicationPlan.ChangesMembers) == FaultKinds.None;
 
-    public Task MakeAsync(CallSite site) => MayAddLearner && site.Random.Chance(0.3) ? AddLearnerAsync(site) : TransferAsync(site);
+    public Task MakeAsync(CallSite site) => MayAdd && site.Random.Chance(0.3) ? AddAsync(site) : TransferAsync(site);
 
     public void Judge()
     {
-        foreach ((NodeId node, ProposalOutcome outcome) in _learners)
+        foreach ((NodeId node, ProposalOutcome outcome) in _changes)
         {
             bool isMember = _members.Contains(node);
             _world.Require(
@@ -43,7 +43,7 @@ internal sealed class GroupRequests
 
         if (_added > 0 && node.MembershipIndex <= node.CommitIndex)
         {
-            _members.UnionWith(node.Membership.Learners);
+            _members.UnionWith(node.Membership.All);
         }
     }
 
@@ -59,11 +59,11 @@ internal sealed class GroupRequests
                 + $"the leaders were {string.Join(' ', _leaders)}");
     }
 
-    private async Task AddLearnerAsync(CallSite site)
+    private async Task AddAsync(CallSite site)
     {
         _added++;
-        NodeId learner = _world.Group!.AddNode().Id;
-        ProposalAnswer answer = await site.RequestAsync(new MembershipRequest(new MembershipChange { Learners = [learner] }));
-        _learners.Add((learner, answer.Outcome));
+        NodeId node = _world.Group!.AddNode().Id;
+        MembershipChange change = site.Random.Chance(0.5) ? new() { Learners = [node] } : new() { Voters = [node] };
+        _changes.Add((node, (await site.RequestAsync(new MembershipRequest(change))).Outcome));
     }
 }
