@@ -278,8 +278,10 @@ public partial class RaftNode
     /// <summary>What a leader knows of the other members, for checks from outside.</summary>
     internal ReadOnlySpan<Progress> Peers => _peers;
 
-    /// <summary>Whether a broken invariant throws. A debug build always checks them, and the simulator does in any build.</summary>
-    internal bool ChecksInvariants { get; set; }
+    /// <summary>Whether a broken invariant throws. The simulator and held grains check them in any build.</summary>
+    internal bool ChecksInvariants { get; set; } = IsDebugBuild;
+
+    internal static bool IsDebugBuild { get; }
 #if DEBUG
         = true;
 #endif

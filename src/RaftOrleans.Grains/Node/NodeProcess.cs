@@ -269,10 +269,7 @@ internal sealed partial class NodeProcess : NodeHost
     {
         bool isHeld = _environment.Clock.IsHeld;
         Gate.Hold(isHeld ? _environment.Speed.HeldWork : WorkKinds.None);
-        if (isHeld)
-        {
-            Core?.ChecksInvariants = true;
-        }
+        Core?.ChecksInvariants = isHeld || RaftNode.IsDebugBuild;
     }
 
     private TimeSpan TimeOf(TimeSpan local) => _environment.Clock.TimeOf(_environment.LocalClock.WorldTimeOf(local));

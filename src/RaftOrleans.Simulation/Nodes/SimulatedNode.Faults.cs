@@ -46,9 +46,13 @@ public sealed partial class SimulatedNode
                 Injected = fault.ApplyTo(Injected);
                 _world.Log.Note(Id, fault.Line);
                 Trace(fault);
-                _group.Inputs?.WorkHeld(this);
-                _host.Gate.Hold(Injected.HeldWork);
                 break;
+        }
+
+        if (fault is MachineFault.Work(_, var held))
+        {
+            _group.Inputs?.WorkHeld(this);
+            _host.Gate.Hold(held);
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class IdleEnd(SimulatedGroup group, SearchPlan plan)
             group.World.At(rest - _random.NextTime(TimeSpan.Zero, 2 * timeout), CrashFollower);
         }
 
-        group.World.At(rest, () => clients.ForEach(static client => client.IsResting = true));
+        group.World.At(rest, () => clients.ForEach(static client => client.FallSilent()));
         if (_random.Chance(0.7))
         {
             group.World.At(plan.FaultTime - (timeout / 8), () => group.Members.ToList().ForEach(group.TakeSnapshot));

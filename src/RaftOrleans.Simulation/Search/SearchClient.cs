@@ -50,6 +50,16 @@ internal abstract class SearchClient
     /// <summary>Begins.</summary>
     public void Start() => Think();
 
+    /// <summary>Begins no operation for now, and gives up the one in flight, which its session would send again.</summary>
+    public void FallSilent()
+    {
+        IsResting = true;
+        if (IsBusy)
+        {
+            OnSilence(_operations);
+        }
+    }
+
     /// <summary>Resets <see cref="IsServed"/>.</summary>
     public void ForgetService() => _hasRead = _hasWritten = false;
 

@@ -30,6 +30,11 @@ public sealed class RemovedNodesTests
         isRemoved,
         RemovedNodes.In([Node(N1, All, 9, commit: 0) with { LastTerm = term }, Node(N2, WithoutFirst, 5, commit: 6)]).Contains(N1));
 
+    /// <summary>As in figure 8 of the paper, the log with the earlier term may still win.</summary>
+    [Fact]
+    public void An_uncommitted_entry_of_a_later_term_does_not_refute_it() => Assert.Empty(RemovedNodes.In(
+        [Node(N1, All, 9, commit: 0) with { LastTerm = 1 }, Node(N2, WithoutFirst, 5, commit: 6) with { CommitTerm = 1 }]));
+
     [Fact]
     public void A_node_that_does_not_know_the_founders_removes_none() =>
         Assert.Empty(RemovedNodes.In([Node(N1, All, 0, commit: 0), Node(N2, Membership.None, 0, commit: 2)]));
@@ -42,5 +47,6 @@ public sealed class RemovedNodesTests
         MembershipIndex = index,
         CommitIndex = commit,
         LastTerm = 2,
+        CommitTerm = 2,
     };
 }

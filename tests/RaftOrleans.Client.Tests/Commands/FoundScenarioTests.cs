@@ -82,6 +82,14 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
     }
 
     [Fact]
+    public async Task A_node_that_keeps_an_entry_of_its_own_gives_a_file()
+    {
+        (await RunAsync("fuzz --break 29 --seed 7300", "--scenario", Found)).EndsWith(1);
+
+        await RequireFailureInBothWorldsAsync(29);
+    }
+
+    [Fact]
     public async Task A_search_prints_its_sums() => Assert.Matches(
         @"the nodes used \d+ terms and [\d,]+ messages with [\d,]+ bytes of data, refused \d+ appends and failed \d+ transfers?",
         (await RunAsync("fuzz --runs 3")).Succeeds().Out);

@@ -80,11 +80,11 @@ public sealed class EndingTests
 
         Assert.True(RunWith(bound).Held, RunWith(bound).ToJson());
         Assert.Contains(RunWith(bound with { Messages = 1 }).Expectations, static one => one.Verdict == ScenarioVerdict.Broken);
-        Assert.Equal(task == CalmTask.Rest, RunWith(bound with { Time = TimeSpan.FromMilliseconds(1) }).Held);
+        Assert.Equal(task == CalmTask.Rest, RunWith(bound with { Time = TimeSpan.Zero }).Held);
 
         ScenarioResult RunWith(CostBound limit) => Run(new FoundFile(Stuck, 3, Empty.Options, [])
         {
-            Ending = EndingSteps.Of(new SketchEnding(Empty), new Overrun(task, 5, limit)),
+            Ending = EndingSteps.Of(new SketchEnding(Empty), new MeasuredTask(task, 5, limit)),
         });
     }
 
@@ -138,17 +138,24 @@ public sealed class EndingTests
     {
         SketchRun run = new(sketch, null, null);
         SafetyProperty? violated = run.FindViolation(SafetyProperty.Cost);
-        FoundFile file = new(Stuck, sketch.Nodes, sketch.Options, MoveSteps.Of(run.Steps))
-        {
-            Ending = run.Ending is { } ending ? EndingSteps.Of(ending, ending.Overrun) : [],
-        };
+        FoundFile file = new(Stuck, sketch.Nodes, sketch.Options, MoveSteps.Of(run.Steps));
         Assert.True(violated is null, $"{violated}\n{file.Write(null, [])}");
-        if (run.Ending is not null && Run(file) is { Held: false } result)
+        if (run.Ending is not { } ending)
         {
-            Assert.Fail($"{result.Stopped} {result.Expectations.FirstOrDefault(IsBroken)}\n{file.Write(null, [])}");
+            return false;
         }
 
-        return run.Ending is not null;
+        // The sketches take turns with the tasks.
+        MeasuredTask? task = ending.Tasks is [] ? null : ending.Tasks[sketch.Moves.Count % ending.Tasks.Count];
+        foreach (FoundFile ended in new[] { null, task }.Distinct().Select(one => file with { Ending = EndingSteps.Of(ending, one) }))
+        {
+            if (Run(ended) is { Held: false } result)
+            {
+                Assert.Fail($"{result.Stopped} {result.Expectations.FirstOrDefault(IsBroken)}\n{ended.Write(null, [])}");
+            }
+        }
+
+        return true;
 
         static bool IsBroken(ExpectationResult one) => one.Verdict == ScenarioVerdict.Broken;
     }
@@ -175,6 +182,9 @@ public sealed class EndingTests
         SearchRun.Execute(plan, null, new SearchObserver { AtBegin = group => group.Inputs = recorder = new MoveRecorder(group) });
         DeterministicRandom random = new((ulong)plan.Seed);
         IEnumerable<Move> moves = recorder!.Moves.Where(move => move is not Move.Clock && random.Chance(0.9));
-        return new Sketch(plan.Nodes, plan.Options, [.. moves.Take(random.NextInt32(300))]);
+        Move[] part = [.. moves.Take(random.NextInt32(300))];
+        Move.StayAway away = new(1 + random.NextInt32(plan.Nodes), (Absence)random.NextInt32(4)) { Id = recorder.Moves.Count + 1 };
+        Sketch sketch = new(plan.Nodes, plan.Options, [.. part, away]);
+        return random.Chance(0.3) && new SketchEnding(sketch).IsFair ? sketch : sketch with { Moves = part };
     }
 }

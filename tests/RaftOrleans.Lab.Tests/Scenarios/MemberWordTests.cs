@@ -12,6 +12,7 @@ public sealed class MemberWordTests
     [InlineData(true, Remove, "members: { remove: n2 }", "set: { key: x, value: 1 }", "expect: { value: { key: x, is: 1, of: members } }")]
     [InlineData(true, Remove, "set: { key: x, value: 1 }", "expect: { logs: { equal: members } }")]
     [InlineData(false, Remove, "set: { key: x, value: 1 }", "expect: { logs: { equal: [n1, n3] } }")]
+    [InlineData(false, "expect: { value: { key: x, is: 99, of: removed } }")]
     [InlineData(false, "crash: n2", "expect: { logs: { equal: members } }")]
     [InlineData(true, "addNode: N", "members: { add: N }", "expect: { membership: settled }")]
     [InlineData(false, "addNode: N", "crash: N", "members: { add: N }", "expect: { membership: settled }")]

@@ -38,6 +38,21 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public void A_client_of_an_idle_group_does_not_repeat_the_command_of_its_session()
+    {
+        SearchPlan plan = Plain with { Moves = SearchMoves.Idle, Sessions = 1, Reads = 0 };
+        SearchWorld run = SearchWorld.Begin(plan, null, new SearchObserver());
+        run.World.At(plan.FaultTime / 2, () => run.Group.Members.ToList().ForEach(run.Group.Crash));
+        run.World.RunUntil(plan.FaultTime);
+        int writes = 0;
+        run.Group.Stepped += (_, output) => writes += output.Proposals.Count;
+
+        run.World.RunUntil(3 * plan.FaultTime);
+
+        Assert.Equal((0, true), (writes, run.Group.Leader is not null));
+    }
+
+    [Fact]
     public void Each_member_of_an_idle_group_must_answer_a_read()
     {
         SearchResult result = Run(Plain with { Moves = SearchMoves.Idle }, static group => group.Stepped += (node, output) =>

@@ -93,6 +93,9 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
 
         internal override MachineFault EndedBy(NodeStatus later) => this with { Held = Held & ~later.HeldWork };
 
+        internal override string Narrate(string nodes, bool adds) =>
+            adds && IsHarmless ? $"no further background work of {nodes} is held" : Describe(nodes);
+
         internal override string Describe(string nodes) =>
             IsHarmless ? $"the background work of {nodes} continues" : $"the background work {Kinds} of {nodes} waits";
     }

@@ -32,7 +32,7 @@ internal static class MachineSteps
             "Let a process take long for every input."),
         new("work", new YamlMapShape("work",
             owners,
-            new YamlMapField("hold", new YamlEitherShape(WorkKind, new YamlListShape("workKinds", WorkKind, 6)),
+            new YamlMapField("hold", new YamlEitherShape(WorkKind, new YamlListShape("kinds", WorkKind, 6)),
                 "The kinds that do not begin; all others continue.")),
             "Hold background work of a node, so that the node overtakes it. The run is exact."),
         new("clock", new YamlMapShape("clock",

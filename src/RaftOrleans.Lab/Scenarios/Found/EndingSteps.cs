@@ -9,7 +9,7 @@ internal static class EndingSteps
     private const string StopRemoved = $"crash: {NodeSet.Removed}";
 
     /// <param name="overrun">The task to measure; null to expect progress.</param>
-    public static List<string> Of(SketchEnding ending, Overrun? overrun) =>
+    public static List<string> Of(SketchEnding ending, MeasuredTask? overrun) =>
         [.. Healing(ending), .. overrun is null ? Progress(ending) : Costs(overrun, ending)];
 
     private static IEnumerable<string> Healing(SketchEnding ending)
@@ -73,10 +73,12 @@ internal static class EndingSteps
         yield return Expect($"value: {Map($"key: {SketchEnding.Key}", "is: 1", $"of: {members}")}", ending.Patience);
     }
 
-    private static IEnumerable<string> Costs(Overrun overrun, SketchEnding ending)
+    private static IEnumerable<string> Costs(MeasuredTask overrun, SketchEnding ending)
     {
         (CalmTask task, int writes, CostBound bound) = overrun;
-        string timeout = $"timeout: {Time(bound.Time)}";
+
+        // A timeout counts whole milliseconds, and comes before an answer of the same moment.
+        string timeout = $"timeout: {(long)bound.Time.TotalMilliseconds + 1}ms";
         string[] preparation =
         [
             "crash: follower\n    as: F",

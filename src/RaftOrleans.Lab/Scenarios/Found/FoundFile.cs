@@ -93,8 +93,17 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
         return string.Join('\n', lines) + "\n";
     }
 
+    /// <summary>The first step of its ending that has failed, or null. A file continues then, and may violate more.</summary>
+    public ExpectationResult? FailedInEnding(ScenarioResult result) =>
+        Ending is [] || result.Stopped is not null || result.Expectations.FirstOrDefault(IsBroken) is not { IsViolation: false } first
+            ? null
+            : first;
+
+    private static bool IsBroken(ExpectationResult one) => one.Verdict == ScenarioVerdict.Broken;
+
     private SafetyProperty? PropertyOf(ScenarioResult result) => result switch
     {
+        _ when FailedInEnding(result) is not null => Target.Property,
         { Violation: { } violation } => Enum.Parse<SafetyProperty>(violation.Property),
 
         // A step that was impossible says nothing about the nodes.

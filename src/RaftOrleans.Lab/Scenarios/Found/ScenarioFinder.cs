@@ -149,8 +149,10 @@ internal sealed record FoundScenario(FoundFile File, ScenarioResult Result)
     /// <summary>The property and the two facts that conflict, as lines of text.</summary>
     public string[] Conflict => Result switch
     {
-        { Violation: { } violation } => violation.Words.Split('\n'),
-        _ when Result.Expectations.First(static one => one.Verdict == ScenarioVerdict.Broken) is var broken =>
-            $"{File.Target.Property} is violated. Expected: {broken.Expected}\nbut {broken.Found}".Split('\n'),
+        { Violation: { } violation } when File.FailedInEnding(Result) is null => violation.Words.Split('\n'),
+        _ => Describe(Result.Expectations.First(static one => one.Verdict == ScenarioVerdict.Broken)).Split('\n'),
     };
+
+    private string Describe(ExpectationResult broken) =>
+        $"{File.Target.Property} is violated. Expected: {broken.Expected}\nbut {broken.Found}";
 }

@@ -273,7 +273,7 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
     /// <summary>The word for the leader and its followers, however many there are.</summary>
     internal const string Members = "members";
 
-    /// <summary>The word for the <see cref="RemovedNodes"/>, of which there may be none.</summary>
+    /// <summary>The word for the <see cref="RemovedNodes"/>.</summary>
     internal const string Removed = "removed";
 
     /// <summary>The words that only scenarios know.</summary>

@@ -106,6 +106,8 @@ internal sealed class FaultRunner(ScenarioRun run)
         bool adds = step.Adds == true;
         switch (step.Action)
         {
+            case ScenarioAction.Process(ProcessAction.Crash, var nodes, _) when run.Roles.FindsNoRemoved(nodes, state.Status):
+                return new("crash no node") { Deed = "no running node is removed, so none crashes" };
             case ScenarioAction.Process(var kind, var nodes, _):
                 string processes = await ForEachAsync(nodes, node => kind.On(node.Id), node => kind.AppliesTo(node));
                 NodeId[] hit = [.. injected.Select(static fault => fault.Node)];

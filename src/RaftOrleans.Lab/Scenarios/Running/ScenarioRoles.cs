@@ -71,6 +71,10 @@ internal sealed class ScenarioRoles(Random random, NetworkLayout? layout)
             : throw new LabException(LabFailure.Invalid, $"'{set}' is {Describe(nodes)}; it must be one node");
     }
 
+    /// <summary>Whether a set means the removed nodes, and there are none.</summary>
+    public bool FindsNoRemoved(NodeSet set, GroupStatus status) => set is { Words: [NodeSet.Removed], Regions: [] }
+        && !_names.ContainsKey(NodeSet.Removed) && RemovedNodes.In(status.Nodes) is [];
+
     /// <summary>A node as every picture calls it, whichever names the steps have given it.</summary>
     public string Describe(NodeId node) => node.ToString();
 
@@ -105,7 +109,8 @@ internal sealed class ScenarioRoles(Random random, NetworkLayout? layout)
 
         if (word == NodeSet.Removed)
         {
-            return [.. RemovedNodes.In(status.Nodes).Where(node => fits(status.Node(node)))];
+            NodeId[] removed = [.. RemovedNodes.In(status.Nodes).Where(node => fits(status.Node(node)))];
+            return removed.Length > 0 ? removed : throw new LabException(LabFailure.Conflict, "no running node is removed right now");
         }
 
         if (word == NodeSet.Members)

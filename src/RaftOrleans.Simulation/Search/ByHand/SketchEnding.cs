@@ -34,7 +34,10 @@ internal sealed record SketchEnding(Sketch Sketch)
     public bool StopsRemoved => ChangesMembers && RemovedNodeStopper.IsNeededWith(Sketch.Options);
 
     /// <summary>The task that costs too much, if that is how the run fails; otherwise null.</summary>
-    public Overrun? Overrun { get; private set; }
+    public MeasuredTask? Overrun { get; private set; }
+
+    /// <summary>All tasks that were measured.</summary>
+    public IReadOnlyList<MeasuredTask> Tasks { get; private set; } = [];
 
     /// <summary>
     /// Whether Raft promises progress: no disk is lost, a majority is there, and elections have time (paper, section 5.6).
@@ -72,7 +75,7 @@ internal sealed record SketchEnding(Sketch Sketch)
             // The word 'follower' of a file may mean a learner after a change.
             CalmCheck calm = new(group, Patience);
             calm.Run(measuresFollowers: !ChangesMembers);
-            Overrun = calm.Overrun;
+            (Overrun, Tasks) = (calm.Overrun, calm.Tasks);
         }
     }
 

@@ -14,9 +14,9 @@ internal enum CalmTask
     Failover,
 }
 
-/// <summary>A task that has passed its bound.</summary>
+/// <summary>A task that was measured.</summary>
 /// <param name="Writes">How many writes it has made, or has made a follower miss.</param>
-internal sealed record Overrun(CalmTask Task, int Writes, CostBound Bound)
+internal sealed record MeasuredTask(CalmTask Task, int Writes, CostBound Bound)
 {
     /// <summary>What each link adds to its messages during the task.</summary>
     public TimeSpan Delay { get; init; }
@@ -38,7 +38,10 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
     private static readonly ReadOnlyMemory<byte> Command = KeyValueCommand.Set(Key, "1");
 
     /// <summary>The task that has passed its bound, or null.</summary>
-    public Overrun? Overrun { get; private set; }
+    public MeasuredTask? Overrun { get; private set; }
+
+    /// <summary>All tasks so far, each with its bound.</summary>
+    public List<MeasuredTask> Tasks { get; } = [];
 
     private World World => group.World;
 
@@ -72,7 +75,9 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
             && MeasureWrites(1) && MeasureWrites(BurstSize());
         if (hasPassed && voters is [var absent, var successor, ..] && MeasureRepair(absent, successor) && World.Options.Revision >= 4)
         {
-            Overrun = new FailoverCheck(group, Latency, Sync).Run(patience);
+            (MeasuredTask failover, bool isOverrun) = new FailoverCheck(group, Latency, Sync).Run(patience);
+            Tasks.Add(failover);
+            Overrun = isOverrun ? failover : null;
         }
     }
 
@@ -209,9 +214,10 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
                 ?? Excess("message", bound.Messages, after.Messages - before.Messages)
                 ?? Excess("byte", bound.Bytes, after.Bytes - before.Bytes),
         };
+        Tasks.Add(new MeasuredTask(task, writes, bound));
         if (excess is var (allowed, found))
         {
-            Overrun = new Overrun(task, writes, bound);
+            Overrun = Tasks[^1];
             group.Report(
                 new Violation(SafetyProperty.Cost, World.Now, $"without faults, {NameOf(task, writes)} may take {allowed}", found));
         }

@@ -29,12 +29,11 @@ internal sealed class FailoverCheck(SimulatedGroup group, TimeSpan latency, Time
         }
     }
 
-    /// <summary>A file cannot count split votes, and another node has other ones.</summary>
-    private int Contested => group.IsExact ? SketchEnding.Elections : _contested.Count;
+    /// <summary>Chance explains only so many. A file allows all of those, because a repaired node has other split votes.</summary>
+    private int Contested => group.IsExact ? SketchEnding.Elections : Math.Min(_contested.Count, SketchEnding.Elections);
 
     /// <summary>Reports a failover that costs too much.</summary>
-    /// <returns>Its task; null if it has kept its bound.</returns>
-    public Overrun? Run(TimeSpan patience)
+    public (MeasuredTask Task, bool IsOverrun) Run(TimeSpan patience)
     {
         (World world, TimeSpan delay) = (group.World, Delay);
         foreach (SimulatedLink link in group.Links)
@@ -55,9 +54,10 @@ internal sealed class FailoverCheck(SimulatedGroup group, TimeSpan latency, Time
         terms = group.Costs.Terms - terms;
 
         CostBound bound = new CostBounds(Options, latency + delay, sync, peers: 0).Failover(Contested);
+        MeasuredTask task = new(CalmTask.Failover, 0, bound) { Delay = delay };
         if (group.Violations.Count > 0 || (isDone && took <= bound.Time && terms <= bound.Terms))
         {
-            return null;
+            return (task, false);
         }
 
         string links = delay == TimeSpan.Zero ? "" : $" over links that add {InWords(delay)}";
@@ -67,7 +67,7 @@ internal sealed class FailoverCheck(SimulatedGroup group, TimeSpan latency, Time
             $"a failover with {Plural.Of(Contested, "split vote")}{links} "
                 + $"may take {InWords(bound.Time)} and {Plural.Of(bound.Terms, "term")}",
             isDone ? $"it takes {InWords(took)} and {Plural.Of(terms, "term")}" : "it is never done"));
-        return new Overrun(CalmTask.Failover, 0, bound) { Delay = delay };
+        return (task, true);
     }
 
     private void NoteCandidate(RaftNode node, NodeOutput output)

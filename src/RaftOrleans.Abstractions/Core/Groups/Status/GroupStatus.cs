@@ -152,6 +152,11 @@ public sealed record NodeStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal long LastTerm { get; init; }
 
+    /// <summary>The term of the entry at its commit index.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal long CommitTerm { get; init; }
+
     /// <summary>The kinds of background work that a fault holds.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -295,6 +300,9 @@ public static class NodeStatuses
             IsBehind = core.IsDiskBehind || !core.HasMatched,
             EarlierMembership = core.EarlierMembership,
             LastTerm = core.Log.LastTerm,
+
+            // A planted bug can leave the commit index outside the log.
+            CommitTerm = core.Log.TermAt(Math.Clamp(core.CommitIndex, core.Log.Base.Index, core.Log.LastIndex)),
         };
 
     private static PeerStatus PeerStatusOf(FollowerProgress progress, RaftNode leader) => new(

@@ -14,7 +14,7 @@ internal static class RemovedNodes
     public static IReadOnlyList<NodeId> In(IEnumerable<NodeStatus> nodes)
     {
         NodeStatus[] running = [.. nodes.Where(static node => node is { Health: NodeHealth.Running, Membership: not null })];
-        NodeStatus? best = running.MaxBy(static node => (node.CommitIndex, node.LastTerm, node.LastIndex));
+        NodeStatus? best = running.MaxBy(static node => node.CommitIndex);
 
         // A node that was added later does not know the founders.
         if ((best?.EarlierMembership ?? best?.Membership) is not { IsEmpty: false } committed)
@@ -25,7 +25,7 @@ internal static class RemovedNodes
         Membership[] possible = [committed, .. running.Where(MayKnowMore).Select(static node => node.Membership!)];
         return [.. running.Select(static node => node.Id).Where(node => !Array.Exists(possible, members => members.Contains(node)))];
 
-        // A log that ends in an earlier term lacks what the best one has, so it adds nothing that is committed.
-        bool MayKnowMore(NodeStatus node) => node.MembershipIndex > best!.CommitIndex && node.LastTerm >= best.LastTerm;
+        // A log that ends before the term of a committed entry wins no election (paper, section 5.4.1).
+        bool MayKnowMore(NodeStatus node) => node.MembershipIndex > best!.CommitIndex && node.LastTerm >= best.CommitTerm;
     }
 }
