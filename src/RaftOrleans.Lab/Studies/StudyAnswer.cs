@@ -9,8 +9,10 @@ internal static class StudyAnswer
     /// <summary>The most important one comes first.</summary>
     public static IReadOnlyList<RunMeasure> SubjectsOf(Scenario file)
     {
-        bool writes = file.Steps.Any(static step => step.Action is ScenarioAction.Write);
-        bool hasFaults = file.Steps.Any(static step =>
+        // The steps before 'measure' only set the group up.
+        ScenarioStep[] measured = [.. file.Steps.SkipWhile(step => file.HasMeasureStep && step.Action is not ScenarioAction.Measure)];
+        bool writes = measured.Any(static step => step.Action is ScenarioAction.Write);
+        bool hasFaults = measured.Any(static step =>
             step.Action is ScenarioAction.Transfer or ScenarioAction.StepDown || step.Action?.Faults.Any(IsOutage) == true);
         return file switch
         {
@@ -81,6 +83,8 @@ internal static class StudyAnswer
             [var only] when differs => $"{Is(only.Value)} ({Names(only.Variants)}); the other variants have no such measure",
             [var only] => $"{Is(only.Value)}, {NoDifference}",
             _ when differs => $"ranges from {At(levels[0])} to {At(levels[^1])}",
+            _ when !summary.HasIntervals(measure, place, statistic) =>
+                $"was {At(levels[0])} to {At(levels[^1])}, which may be chance, because {WhyNoInterval(statistic)}",
             _ => $"is {measure.Format(levels[0].Value)} to {measure.WithUnit(levels[^1].Value)}, {NoDifference}",
         };
         string where = place == StudyPlan.Simulated ? "In the simulator" : "On grains";
@@ -93,6 +97,10 @@ internal static class StudyAnswer
 
         string At((double Value, StudyVariant[] Variants) level) => $"{measure.WithUnit(level.Value)} ({Names(level.Variants)})";
     }
+
+    private static string WhyNoInterval(StudyStatistic statistic) => statistic.Level is 0 or 1
+        ? $"the {statistic.Name} has no interval"
+        : $"an interval needs {statistic.RunsForInterval} measured runs of each variant";
 
     private static string Doubt(StudySummary summary, RunMeasure measure, bool isVerdictTold)
     {

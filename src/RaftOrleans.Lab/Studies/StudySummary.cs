@@ -18,12 +18,12 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     public IEnumerable<RunMeasure> Measures => RunMeasure.All.Where(measure => rows.Any(row => ValueOf(measure, row) is not null));
 
     /// <summary>
-    /// The measures that the file is about, and then those in which variants differ; all measures if there are none such.
+    /// The measures that the file is about, and then those in which variants may differ; all measures if there are none such.
     /// </summary>
     public IReadOnlyList<RunMeasure> Leading =>
-        field ??= Subjects.Union(Differing).ToArray() is [_, ..] some ? some : [.. Measures];
+        field ??= Subjects.Union(Measures.Where(MayDiffer)).ToArray() is [_, ..] some ? some : [.. Measures];
 
-    /// <summary>The measures in which variants differ.</summary>
+    /// <summary>The measures in which the intervals of two variants are apart.</summary>
     public IEnumerable<RunMeasure> Differing => Measures.Where(Differs);
 
     /// <summary>The measure that answers the file's question; null without any.</summary>
@@ -123,7 +123,19 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
 
     private bool Differs(RunMeasure measure) => plan.Places.Any(place => plan.Statistics.Any(one => Differs(measure, place, one)));
 
-    public bool Differs(RunMeasure measure, string place, StudyStatistic statistic)
+    /// <summary>A value without an interval proves no difference. That only some variants have the measure is one.</summary>
+    public bool Differs(RunMeasure measure, string place, StudyStatistic statistic) =>
+        AreApart(measure, place, statistic, static one => one.Interval);
+
+    /// <summary>Whether each variant with this measure has enough runs for an interval.</summary>
+    public bool HasIntervals(RunMeasure measure, string place, StudyStatistic statistic) =>
+        plan.Variants.All(variant => EstimateOf(measure, variant, place, statistic) is null or { Interval: not null });
+
+    /// <summary>Chooses the rows of the table, which claim nothing. So it also counts values without an interval.</summary>
+    private bool MayDiffer(RunMeasure measure) => plan.Places.Any(place => plan.Statistics.Any(statistic =>
+        AreApart(measure, place, statistic, static one => one.Interval ?? new ValueRange(one.Value, one.Value))));
+
+    private bool AreApart(RunMeasure measure, string place, StudyStatistic statistic, Func<Estimate, ValueRange?> rangeOf)
     {
         Estimate[] all = [.. plan.Variants.Select(variant => EstimateOf(measure, variant, place, statistic)).OfType<Estimate>()];
         if (all.Length < plan.Variants.Count)
@@ -131,9 +143,9 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
             return all.Length > 0;
         }
 
-        double lower = all.Min(static one => one.Interval?.High ?? one.Value);
-        double upper = all.Max(static one => one.Interval?.Low ?? one.Value);
-        return upper > lower * (measure.IsShare ? 1 : MinRatio);
+        ValueRange[] ranges = [.. all.Select(rangeOf).OfType<ValueRange>()];
+        return ranges.Length > 1
+            && ranges.Max(static range => range.Low) > ranges.Min(static range => range.High) * (measure.IsShare ? 1 : MinRatio);
     }
 
     /// <summary>Variants that all read the same share one row.</summary>

@@ -9,6 +9,7 @@ public sealed class StudyAnswerTests
     [InlineData("workload: { rate: 20 }", "crash: leader", "outage")]
     [InlineData("seed: 1", "crash: leader", "time without a leader")]
     [InlineData("workload: { rate: 20 }", "wait: 1s", "write latency")]
+    [InlineData("workload: { rate: 20 }", "transfer: n1, measure, wait: 1s", "write latency")]
     [InlineData("workload: { think: 0 }", "wait: 1s", "throughput")]
     [InlineData("workload: { rate: 20 }", "failures: { mttf: 9s, mttr: 1s }", "availability")]
     public void The_steps_decide_the_subject(string head, string steps, string noun) =>
@@ -18,7 +19,21 @@ public sealed class StudyAnswerTests
     [Fact]
     public void The_answer_names_the_lowest_and_the_highest_variant() => Assert.Matches(
         @"^In the simulator, the write latency ranges from 2[0-6](\.\d)? ms \(delay 10ms\) to 8[0-6](\.\d)? ms \(delay 40ms\)\.$",
-        StudyAnswer.Of(Study(File("seed: 1", "when: { logs: equal }, set: { key: x, value: 1 }"), runs: 1, "delay=40ms,10ms")));
+        StudyAnswer.Of(Study(File("seed: 1", "when: { logs: equal }, set: { key: x, value: 1 }"), runs: 6, "delay=40ms,10ms")));
+
+    [Fact]
+    public void Without_intervals_the_answer_claims_no_difference()
+    {
+        StudySummary study = Study(File("seed: 1", "when: { logs: equal }, set: { key: x, value: 1 }"), runs: 5, "delay=40ms,10ms");
+
+        Assert.Empty(study.Differing);
+        Assert.EndsWith(
+            "may be chance, because an interval needs 6 measured runs of each variant.", StudyAnswer.Of(study), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_share_is_named_as_it_was_typed() =>
+        Assert.Equal(["loss=0", "loss=100%"], Variation.Parse("loss=0,100%", [])!.Levels.Select(static level => $"{level[0]}"));
 
     [Fact]
     public void A_subject_stays_in_the_table_although_it_does_not_differ()
