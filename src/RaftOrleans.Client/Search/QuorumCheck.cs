@@ -13,7 +13,7 @@ internal static class QuorumCheck
         }
 
         QuorumProof proof = VariantOptions.Asking(name, () => QuorumProof.Of(variant, sizes));
-        run.Narration.Wrapped(Terminal.Clean($"{VerdictWords.Subject(variant)}: {VerdictWords.Of(proof)}"));
+        run.Narration.Wrapped(Terminal.Clean(VerdictWords.Of(variant, proof)));
         return proof;
     }
 

@@ -72,16 +72,7 @@ internal sealed class StudyOptions
             throw CommandException.Usage($"{both} is in both --set and --vary; remove one");
         }
 
-        HashSet<string> changed = [.. varied, .. set];
-        return [.. typed, .. file.Study?.Variations.Where(IsLeftAlone) ?? []];
-
-        bool IsLeftAlone(Variation variation)
-        {
-            string[] open = [.. variation.Settings.Select(static setting => setting.Name).Except(changed)];
-            return open.Length == 0 || open.Length == variation.Settings.Count
-                ? open.Length > 0
-                : throw CommandException.Usage($"the file varies {variation.Name} together", $"also give {string.Join(" and ", open)}");
-        }
+        return CommandException.AsUsage(() => Variation.Combine(typed, file, set));
     }
 
     private Variation Read(string text, Scenario file) => CommandException.AsUsage(() => Variation.Parse(text, file.Parameters), Vary.Name)

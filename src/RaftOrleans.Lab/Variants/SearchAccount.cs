@@ -17,7 +17,7 @@ internal sealed record SearchAccount(SwarmSearchOptions Options, SwarmReport Rep
         _ => "",
     };
 
-    /// <summary>The numbers of voters whose quorums a search must decide; null for all, because named faults may change the members.</summary>
+    /// <summary>The numbers of voters whose quorums a search must decide; null for all, as named faults may change the members.</summary>
     public static IReadOnlyList<int>? SizesToDecide(SwarmSearchOptions options) => options.Faults is null ? options.Sizes : null;
 
     /// <summary>Reads sizes such as <c>3,5</c>.</summary>

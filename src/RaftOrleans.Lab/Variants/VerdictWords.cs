@@ -6,6 +6,8 @@ internal static class VerdictWords
     public static string Subject(CheckedVariant variant) =>
         $"the variant '{variant.FullName}' (build {variant.Build}{(variant.File is { } file ? $" of {Path.GetFileName(file)}" : "")})";
 
+    public static string Of(CheckedVariant variant, QuorumProof proof) => $"{Subject(variant)}: {Of(proof)}";
+
     public static string Of(QuorumProof proof) => proof switch
     {
         { Gap: { } gap } => $"the quorums are unsafe: {gap}",

@@ -1,18 +1,19 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace RaftOrleans;
 
 /// <summary>
 /// Reads values as people type them, for the console, settings and scenario files. Each method returns null for other text.
 /// </summary>
-internal static class ValueText
+internal static partial class ValueText
 {
     /// <summary>A value of an option: a flag, a time or a number.</summary>
     public static object? Parse(Type type, string text) => Type.GetTypeCode(type) switch
     {
         TypeCode.Boolean => Flag(text),
-        TypeCode.Int32 => Whole(text) is >= int.MinValue and <= int.MaxValue and var number ? (int)number : null,
-        TypeCode.Int64 => Whole(text),
+        TypeCode.Int32 => Amount(text) is >= int.MinValue and <= int.MaxValue and var number ? (int)number : null,
+        TypeCode.Int64 => Amount(text),
         TypeCode.Double => Number(text),
         _ when type == typeof(TimeSpan) => Time(text),
         _ => throw new NotSupportedException($"a value of type {type} has no text form"),
@@ -36,6 +37,22 @@ internal static class ValueText
 
     public static long? Whole(string text) =>
         long.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out long number) ? number : null;
+
+    /// <summary>A whole number as the tables of options show it: <c>10000</c>, <c>10,000</c> or <c>64 MiB</c>.</summary>
+    public static long? Amount(string text) =>
+        Whole(GroupedDigits().IsMatch(text) ? text.Replace(",", "", StringComparison.Ordinal) : text)
+        ?? (text.TrimEnd() is [.., 'b' or 'B'] ? Bytes(text) : null);
+
+    /// <summary>A size such as <c>100</c>, <c>4KB</c> or <c>64 KiB</c>.</summary>
+    public static long? Bytes(string text) => Size().Match(text) is { Success: true } match ? (long?)Scaled(match) : null;
+
+    /// <summary>The group <c>number</c> of a match, times the factor of its group <c>prefix</c>, such as k or Mi.</summary>
+    public static double? Scaled(Match match)
+    {
+        string prefix = match.Groups["prefix"].Value;
+        int power = prefix.Length == 0 ? 0 : 1 + "kmg".IndexOf(prefix[0], StringComparison.OrdinalIgnoreCase);
+        return Number(match.Groups["number"].Value) * Math.Pow(prefix.Length == 2 ? 1_024 : 1_000, power);
+    }
 
     /// <summary>A number such as <c>0.3</c>, <c>30%</c> or <c>1e-3</c>.</summary>
     public static double? Number(string text)
@@ -76,4 +93,10 @@ internal static class ValueText
 
         static string Letters(string word) => word.Replace("-", "", StringComparison.Ordinal);
     }
+
+    [GeneratedRegex(@"^\s*[1-9][0-9]{0,2}(,[0-9]{3})+\s*$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex GroupedDigits();
+
+    [GeneratedRegex(@"^\s*(?<number>[0-9.]+) ?(?<prefix>[kmg]i?)?b?\s*$", RegexOptions.IgnoreCase, Timeout.Infinite)]
+    private static partial Regex Size();
 }

@@ -1,8 +1,11 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Completes the printed commands that repeat a run, where the file of the run's variant is not known.</summary>
+/// <summary>Completes the printed commands that repeat a run of a variant.</summary>
 internal static class VariantsOption
 {
     /// <returns>Empty for standard Raft; otherwise the option with a space in front.</returns>
-    public static string For(string? variant) => variant is null ? "" : " --variants <file>";
+    /// <remarks>A variant that a test has registered has no file, so its author must name one.</remarks>
+    public static string For(string? variant) => variant is null
+        ? ""
+        : $" --variants {(KnownVariants.Find(variant)?.File is { } file ? ShellWord.Quoted(file) : "<file>")}";
 }

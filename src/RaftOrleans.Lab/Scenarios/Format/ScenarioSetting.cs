@@ -39,7 +39,7 @@ internal sealed record ScenarioSetting(string Section, YamlMapField Field)
 
     /// <exception cref="LabException">The text is no value of this setting.</exception>
     public SettingValue Read(string text) => ((YamlTextShape)Field.Shape).Read(text) is { } value
-        ? new SettingValue(this, value)
+        ? new SettingValue(this, value) { Shown = text.TrimEnd().EndsWith('%') ? text.Replace(" ", "", StringComparison.Ordinal) : value }
         : throw new LabException(LabFailure.Invalid, $"{Name} {Field.Shape.Complaint(new YamlText(text, false, 1, 1))}");
 
     /// <summary>Replaces or adds its value in a file that has not been checked yet.</summary>
@@ -73,6 +73,11 @@ internal sealed record ScenarioSetting(string Section, YamlMapField Field)
 /// <param name="Text">The value in its standard spelling.</param>
 internal sealed record SettingValue(ScenarioSetting Setting, string Text)
 {
+    private readonly Uncompared<string> _shown;
+
+    /// <summary>The value for a reader. A share that was typed in percent stays so, because <c>loss=1</c> reads like one percent.</summary>
+    public string Shown { get => _shown.Value ?? Text; init => _shown = new(value); }
+
     public bool IsFlag => Text is "true" or "false";
 
     public static string InWords(IEnumerable<SettingValue> values) => string.Join(", ", values.Select(static value => value switch
@@ -80,9 +85,9 @@ internal sealed record SettingValue(ScenarioSetting Setting, string Text)
         { Text: "true" } => $"with {value.Setting.Name}",
         { Text: "false" } => $"without {value.Setting.Name}",
         { Setting.Name: "nodes" or "clients" or "keys", Text: not "1" } => $"{value.Text} {value.Setting.Name}",
-        _ => $"{value.Setting.Name} {value.Text}",
+        _ => $"{value.Setting.Name} {value.Shown}",
     }));
 
     /// <summary>As <c>--set</c> takes it.</summary>
-    public override string ToString() => $"{Setting.Name}={Text}";
+    public override string ToString() => $"{Setting.Name}={Shown}";
 }

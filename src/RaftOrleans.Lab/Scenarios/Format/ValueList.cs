@@ -62,7 +62,7 @@ internal static partial class ValueList
 
     /// <summary>In milliseconds, bytes or as a share, as a bare number is read.</summary>
     private static double? SizeOf(string text) =>
-        ValueText.Number(text) ?? ValueText.Time(text)?.TotalMilliseconds ?? AmountText.Bytes(text) ?? AmountText.BytesPerSecond(text);
+        ValueText.Number(text) ?? ValueText.Time(text)?.TotalMilliseconds ?? ValueText.Bytes(text) ?? AmountText.BytesPerSecond(text);
 
     [GeneratedRegex(@"^(?<number>-?[0-9]*\.?[0-9]+) ?(?<unit>[A-Za-z%/]*)$", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Amount();

@@ -55,7 +55,7 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
 
     public static YamlTextShape Whole(long least, long most) => new(
         most == long.MaxValue ? $"a whole number from {least}" : $"a whole number from {least} to {most}",
-        text => ValueText.Whole(text) is { } number && number >= least && number <= most ? GroupOptions.Format(number) : null,
+        text => ValueText.Amount(text) is { } number && number >= least && number <= most ? GroupOptions.Format(number) : null,
         () => InRange(ParameterOr(null, "integer"), least, most));
 
     public static YamlTextShape Share() => Number(0, 1);
@@ -109,7 +109,7 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
 
     public static YamlTextShape Size(int most) => new(
         $"a size from 1 byte to {most >> 10}KiB, such as 100 or 4KB",
-        text => AmountText.Bytes(text) is >= 1 and var bytes && bytes <= most ? GroupOptions.Format(bytes) : null,
+        text => ValueText.Bytes(text) is >= 1 and var bytes && bytes <= most ? GroupOptions.Format(bytes) : null,
         static () => ParameterOr($"{Digits} ?[kKMi]*B?", "integer"));
 
     public static YamlTextShape Bandwidth() => new(

@@ -22,7 +22,28 @@ internal sealed record Variation(IReadOnlyList<ScenarioSetting> Settings, IReadO
     /// <summary>The values of a level, under the heading <see cref="Name"/>. Flags say nothing without their names.</summary>
     public string Label(int level) => Levels[level].Any(static value => value.IsFlag)
         ? SettingValue.InWords(Levels[level])
-        : string.Join('/', Levels[level].Select(static value => value.Text));
+        : string.Join('/', Levels[level].Select(static value => value.Shown));
+
+    /// <summary>The typed variations, and then those of the file that the user leaves alone.</summary>
+    /// <param name="set">The names of the settings that have one value in all runs.</param>
+    /// <exception cref="LabException">The user changes only some of the settings that the file varies together.</exception>
+    public static List<Variation> Combine(IReadOnlyList<Variation> typed, Scenario file, IEnumerable<string> set)
+    {
+        HashSet<string> changed = [.. typed.SelectMany(static one => one.Settings).Select(static setting => setting.Name), .. set];
+        return [.. typed, .. file.Study?.Variations.Where(IsLeftAlone) ?? []];
+
+        bool IsLeftAlone(Variation variation)
+        {
+            string[] open = [.. variation.Settings.Select(static setting => setting.Name).Except(changed)];
+            if (open.Length > 0 && open.Length < variation.Settings.Count)
+            {
+                throw new LabException(
+                    LabFailure.Invalid, $"the file varies {variation.Name} together; also give {string.Join(" and ", open)}");
+            }
+
+            return open.Length > 0;
+        }
+    }
 
     /// <summary>Reads <c>nodes=3,5</c>; null for text of another form.</summary>
     /// <exception cref="LabException">A name or a value is invalid.</exception>
