@@ -18,6 +18,11 @@ public static partial class ChartSvg
 
     private const double RoomForLabels = 0.25;
 
+    // In pixels.
+    private const int CompactWidth = 420;
+    private const int RoomForAxis = 80;
+    private const int LetterWidth = 8;
+
     private const RegexOptions Plain = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
     // No real colour of a chart has these values, and they differ in the last part only.
@@ -26,15 +31,27 @@ public static partial class ChartSvg
 
     public static string Element(Chart chart) => Render(chart, withTitle: false);
 
+    /// <summary>A chart that is no wider than its labels need, so that they stay legible on a phone and grow on a projector.</summary>
+    public static string Compact(Chart chart)
+    {
+        IEnumerable<string> ticks = chart.X.Ticks?.Values ?? [];
+        int letters = ticks.SelectMany(static tick => tick.Split('\n')).Select(static line => line.Length).DefaultIfEmpty().Max();
+        int width = Math.Max(CompactWidth, RoomForAxis + (ticks.Count() * (letters + 1) * LetterWidth));
+        return width < chart.Width
+            ? Render(chart with { Width = width }, withTitle: false, LegendPosition.BottomLeft)
+            : Element(chart);
+    }
+
     public static string Document(Chart chart) => SvgText.Document(Render(chart, withTitle: true));
 
-    private static string Render(Chart chart, bool withTitle)
+    private static string Render(Chart chart, bool withTitle, LegendPosition legend = LegendPosition.RightTop)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(chart.Width, 200, nameof(chart));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(chart.Width, 5_000, nameof(chart));
         ArgumentOutOfRangeException.ThrowIfLessThan(chart.Height, 120, nameof(chart));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(chart.Height, 5_000, nameof(chart));
-        string svg = SvgExporter.ExportToString(Model(chart, withTitle), chart.Width, chart.Height, false, new ChartTextMeasurer());
+        PlotModel model = Model(chart, withTitle, legend);
+        string svg = SvgExporter.ExportToString(model, chart.Width, chart.Height, false, new ChartTextMeasurer());
         svg = svg[svg.IndexOf("<svg", StringComparison.Ordinal)..].Trim().ReplaceLineEndings("\n");
         svg = FillAttribute().Replace(svg, match => $"style=\"fill:{match.Groups["color"].Value}\"");
         svg = StandIn().Replace(svg, match => ReportColors.Variable((ReportColor)Number(match.Groups["number"].Value)));
@@ -46,7 +63,7 @@ public static partial class ChartSvg
         return svg.Insert(svg.IndexOf('>', StringComparison.Ordinal) + 1, $"<title>{XmlText.Escape(chart.Title)}</title>");
     }
 
-    private static PlotModel Model(Chart chart, bool withTitle)
+    private static PlotModel Model(Chart chart, bool withTitle, LegendPosition legend)
     {
         var model = new PlotModel
         {
@@ -80,7 +97,8 @@ public static partial class ChartSvg
         model.Legends.Add(new Legend
         {
             LegendPlacement = LegendPlacement.Outside,
-            LegendPosition = LegendPosition.RightTop,
+            LegendPosition = legend,
+            LegendOrientation = legend == LegendPosition.RightTop ? LegendOrientation.Vertical : LegendOrientation.Horizontal,
             LegendTextColor = Color(ReportColor.Ink),
             LegendBackground = OxyColors.Undefined,
             LegendBorder = OxyColors.Undefined,
