@@ -2,7 +2,7 @@ using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Versioning;
 using System.Text.Json;
 using RaftOrleans.Lab;
-using RaftOrleans.Simulation;
+using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Browser;
 
@@ -10,17 +10,27 @@ namespace RaftOrleans.Browser;
 [SupportedOSPlatform("browser")]
 internal static partial class SearchWorker
 {
-    /// <summary>Tries some seeds.</summary>
-    /// <param name="job">A <see cref="SearchJob"/>.</param>
-    /// <returns>A <see cref="SearchBatch"/>.</returns>
+    private static readonly TimeSpan ProgressPeriod = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Searches, and tells its progress. Only the end of the worker stops it.</summary>
+    /// <param name="form">A <see cref="SearchForm"/>.</param>
+    /// <returns>A <see cref="SearchSummary"/>.</returns>
     [JSExport]
-    internal static string Search(string job)
+    internal static string Search(string form)
     {
-        SwarmSearchOptions options = JsonSerializer.Deserialize<SearchJob>(job)!.ToOptions();
-        SwarmReport report = SwarmSearch.Run(options);
-        SearchResult? failure = report.Failures is [var failed, ..] ? failed with { History = [] } : null;
-        return JsonSerializer.Serialize(
-            new SearchBatch(report.NextSeed, report.Unjudged, report.Committed, report.Totals, report.EventHash, failure));
+        TimeSpan next = TimeSpan.Zero;
+        SearchForm asked = JsonSerializer.Deserialize(form, SearchJson.Default.SearchForm)!;
+        SearchSummary summary = SearchSummary.Search(asked, cores: 1, Report, CancellationToken.None);
+        return JsonSerializer.Serialize(summary, SearchJson.Default.SearchSummary);
+
+        void Report(SwarmProgress progress)
+        {
+            if (progress.Elapsed >= next)
+            {
+                next = progress.Elapsed + ProgressPeriod;
+                Tell(JsonSerializer.Serialize(progress, SearchJson.Default.SwarmProgress));
+            }
+        }
     }
 
     /// <summary>Makes a run smaller, and tells the smallest plan so far.</summary>
@@ -28,7 +38,9 @@ internal static partial class SearchWorker
     /// <returns>The file of the smallest.</returns>
     [JSExport]
     internal static string Shrink(string run) =>
-        FailingRun.Parse(run).Shrink(FailingRun.UsualShrinkRuns, static (runs, plan) => Tell(JsonSerializer.Serialize(new ShrinkStep(runs, plan)))).ToJson();
+        FailingRun.Parse(run)
+            .Shrink(FailingRun.UsualShrinkRuns, static (runs, plan) => Tell(JsonSerializer.Serialize(new ShrinkStep(runs, plan))))
+            .ToJson();
 
     [JSImport("tell", "worker")]
     private static partial void Tell(string step);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.JSInterop;
 using RaftOrleans.Lab;
@@ -10,26 +9,21 @@ namespace RaftOrleans.Browser;
 /// <summary>Searches in a worker of the page, so that the page goes on.</summary>
 internal sealed class WorkerSearch(IJSRuntime script) : ISearchMachine
 {
-    /// <summary>The worker hears of a stop between two batches only.</summary>
-    private static readonly TimeSpan BatchTime = TimeSpan.FromMilliseconds(300);
-
-    public async Task<SwarmReport> SearchAsync(SwarmSearchOptions options, Action<SwarmProgress> progress, CancellationToken stop)
+    public async Task<SearchSummary> SearchAsync(SearchForm form, Action<SwarmProgress> progress, CancellationToken stop)
     {
-        await using PageWorker worker = await PageWorker.StartAsync(script);
-        long began = Stopwatch.GetTimestamp();
-        SwarmReport all = new(options.FirstSeed, options.FirstSeed, [], 0, 0, new SwarmProgress(0, 0, default, 0, default), 0);
-        long runs = 1;
-        while (all.Failures.Count == 0 && !stop.IsCancellationRequested && !(Stopwatch.GetElapsedTime(began) >= options.Time)
-            && Math.Min(runs, (options.Runs - all.Totals.Runs) ?? long.MaxValue) is > 0 and var next)
+        SwarmProgress? latest = null;
+        await using PageWorker worker = await PageWorker.StartAsync(
+            script, text => progress(latest = JsonSerializer.Deserialize(text, SearchJson.Default.SwarmProgress)!));
+        try
         {
-            SearchJob job = new(all.NextSeed, next, options.Broken?.Name, options.Faults, options.DrawsFaultsToo);
-            SearchBatch batch = JsonSerializer.Deserialize<SearchBatch>(await worker.CallAsync("Search", JsonSerializer.Serialize(job)))!;
-            all = Add(all, batch, Stopwatch.GetElapsedTime(began));
-            progress(all.Totals);
-            runs = Math.Clamp((long)(next * (BatchTime / batch.Totals.Elapsed)), 1, 1_000);
+            string asked = JsonSerializer.Serialize(form, SearchJson.Default.SearchForm);
+            string summary = await worker.CallAsync("Search", asked).WaitAsync(stop);
+            return JsonSerializer.Deserialize(summary, SearchJson.Default.SearchSummary)!;
         }
-
-        return all;
+        catch (OperationCanceledException)
+        {
+            return SearchSummary.Interrupted(form, latest);
+        }
     }
 
     public async Task<FailingRun> ShrinkAsync(FailingRun found, Action<int, SearchPlan> progress, CancellationToken stop)
@@ -49,21 +43,6 @@ internal sealed class WorkerSearch(IJSRuntime script) : ISearchMachine
         {
             return FailingRun.Of(SearchRun.Execute(smallest, found.Rule), found.Rule);
         }
-    }
-
-    private static SwarmReport Add(SwarmReport all, SearchBatch batch, TimeSpan elapsed)
-    {
-        (SwarmProgress before, SwarmProgress now) = (all.Totals, batch.Totals);
-        SwarmProgress totals = new(
-            before.Runs + now.Runs, before.Failures + now.Failures, before.Simulated + now.Simulated, before.Deliveries + now.Deliveries, elapsed);
-        return new SwarmReport(
-            all.FirstSeed,
-            batch.NextSeed,
-            batch.Failure is { } failure ? [failure] : [],
-            all.Unjudged + batch.Unjudged,
-            all.Committed + batch.Committed,
-            totals,
-            unchecked(all.EventHash + batch.EventHash));
     }
 }
 

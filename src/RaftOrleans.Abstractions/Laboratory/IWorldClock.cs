@@ -29,6 +29,9 @@ public sealed record ClockStatus(TimeSpan Now, bool IsPaused, double Speed, long
 {
     /// <summary>The latest known moment of this run: later than <see cref="Now"/> after <see cref="IWorldStepping.RewindAsync"/>.</summary>
     public TimeSpan End { get; init; } = Now;
+
+    /// <summary>The commands that a simulated world was given so far. Several may come between two events.</summary>
+    internal int Commands { get; init; }
 }
 
 /// <summary>The clock of a world whose time cannot be controlled: every method says so.</summary>

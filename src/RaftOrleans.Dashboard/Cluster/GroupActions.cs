@@ -9,9 +9,13 @@ public sealed class GroupActions(DashboardState state)
     /// <summary>The key of all writes here. It is short, so that logs have room for the value.</summary>
     public const string Key = "x";
 
+    private static readonly TimeSpan ToCatchUp = TimeSpan.FromSeconds(10);
+
     private long _written;
 
     private ILabGroup Group => state.Group;
+
+    private TimeSpan Within => CallTimes.Within(state.Sample?.Status);
 
     /// <summary>Crashes the selected node, else the leader. An election that follows is shown slowly.</summary>
     public async Task CrashAsync()
@@ -56,18 +60,16 @@ public sealed class GroupActions(DashboardState state)
     public string NextWrite => $"{Key} = {_written + 1}";
 
     /// <summary>Writes an entry to a node that leads, or believes so.</summary>
-    public Task<ProposalAnswer> ProposeTo(NodeId leader) => Group.ProposeAsync(KeyValueCommand.Set(Key, Words.Number(++_written)), leader);
+    public Task<ProposalAnswer> ProposeTo(NodeId leader) =>
+        Group.ProposeAsync(KeyValueCommand.Set(Key, Words.Number(++_written)), leader, Within, state.Left);
 
-    /// <summary>Writes an entry. While time is stopped no answer comes, so this does not wait for one then.</summary>
+    /// <summary>Writes an entry, and waits for its answer.</summary>
     public async Task WriteAsync()
     {
-        Task<ProposalAnswer> answer = await ProposeAsync();
-        bool isStopped = state.Lab.Capabilities.VirtualTime
-            ? (await state.Lab.Clock.GetStatusAsync()).IsPaused
-            : (await Group.GetStatusAsync()).IsHeld;
-        if (!isStopped && (await answer).Outcome is var outcome and not ProposalOutcome.Applied)
+        (NodeId leader, TimeSpan within) = (await FindLeaderAsync(), Within);
+        if (await ProposeTo(leader) is { Outcome: not ProposalOutcome.Applied } answer)
         {
-            throw new LabException(LabFailure.Unavailable, ClusterTexts.NotWritten(outcome));
+            throw new LabException(LabFailure.Unavailable, Diagnoses.Of(answer, Group.Name, new() { Via = leader, Within = within }));
         }
     }
 
@@ -103,28 +105,24 @@ public sealed class GroupActions(DashboardState state)
     }
 
     /// <summary>Starts a node and makes it a member: it votes as soon as it has caught up.</summary>
-    public async Task AddNodeAsync()
-    {
-        NodeId node = await Group.AddNodeAsync();
-        state.Select(Selection.Of(node));
-        await Group.ChangeMembershipAsync(new MembershipChange { Voters = [node] });
-    }
+    public Task AddNodeAsync() => Group.AddMemberAsync(state.Lab, node => state.Select(Selection.Of(node)), state.Left);
+
+    /// <inheritdoc cref="MemberActions.MakeMemberAsync" path="/summary"/>
+    public Task MakeMemberAsync(NodeId node) => Group.MakeMemberAsync(state.Lab, node, state.Left);
+
+    public Task RemoveAsync(NodeId member) => Group.ChangeMembershipAsync(new MembershipChange { Removed = [member] }, Within, state.Left);
+
+    /// <summary>Gives a node an empty disk and a new name, under which it stays selected.</summary>
+    public async Task ReplaceAsync(NodeId node) =>
+        state.Select(Selection.Of(await ReplacedNode.ReplaceAsync(state.Lab, Group, node, ToCatchUp, state.Left)));
+
+    public Task LeadAsync(NodeId node) => ForcedLeader.LeadAsync(state.Lab, Group, node, Within, state.Left);
 
     /// <summary>Mends all links, restarts crashed nodes and resumes paused ones.</summary>
     public Task BringBackAsync() => Group.BringBackAsync();
 
-    /// <summary>Moves a node to another side of the network.</summary>
-    /// <param name="companion">A node of that side; none for a side of its own.</param>
-    public async Task MoveAsync(NodeId node, NodeId companion)
-    {
-        IReadOnlyList<IReadOnlyList<NodeId>> sides = NetworkSides.Of(await Group.GetStatusAsync(), await Group.GetNetworkAsync());
-        List<IReadOnlyList<NodeId>> moved =
-        [
-            .. sides.Select(side => (IReadOnlyList<NodeId>)[.. side.Where(other => other != node), .. side.Contains(companion) ? [node] : Array.Empty<NodeId>()]),
-            .. companion.IsNone ? [[node]] : Array.Empty<IReadOnlyList<NodeId>>(),
-        ];
-        await Group.PartitionAsync([.. moved.Where(static side => side.Count > 0)]);
-    }
+    /// <inheritdoc cref="NetworkActions.MoveAsync"/>
+    public Task MoveAsync(NodeId node, NodeId companion) => Group.MoveAsync(node, companion);
 
     /// <summary>Causes an election, and shows it slowly where time is virtual.</summary>
     private Task ShowElectionAsync(Func<Task> cause) =>
@@ -134,12 +132,10 @@ public sealed class GroupActions(DashboardState state)
     {
         for (int i = 0; i < 3; i++)
         {
-            await ProposeAsync();
+            // The logs show what becomes of it.
+            _ = ProposeTo(await FindLeaderAsync());
         }
     }
-
-    /// <summary>Proposes an entry to the leader. The inner task is its answer.</summary>
-    private async Task<Task<ProposalAnswer>> ProposeAsync() => ProposeTo(await FindLeaderAsync());
 
     /// <exception cref="LabException">There is no leader, or the group replicates something else than keys and values.</exception>
     private async Task<NodeId> FindLeaderAsync()

@@ -6,6 +6,9 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Lines">The steps in words, with their times.</param>
 public sealed record ComparedRun(RunRecording Recording, IReadOnlyList<TraceStep> Steps, IReadOnlyList<ComparedLine> Lines)
 {
+    /// <summary>Null for the run of a world, which expects nothing.</summary>
+    public ScenarioResult? Result { get; init; }
+
     /// <param name="isBusy">Whether clients write all the time, so that single entries are not worth a line.</param>
     internal static async ValueTask<ComparedRun> OfAsync(RunRecording recording, string group, StateMachineRegistry machines, bool isBusy, Breaks breaks)
     {

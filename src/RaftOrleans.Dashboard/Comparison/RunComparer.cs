@@ -18,11 +18,7 @@ public sealed class RunComparer(StateMachineRegistry machines)
     public Task<RunComparison> CompareAsync(Scenario scenario, RunVariant variant, CancellationToken cancellation = default)
     {
         Scenario other = variant.ApplyTo(scenario);
-        return RunAsync(
-            GroupSpecification.DefaultName,
-            scenario.Workload is not null,
-            async breaks => ((await RecordedScenario.MakeAsync(scenario, scenario.Seed, breaks)).Run, (await RecordedScenario.MakeAsync(other, other.Seed, breaks)).Run),
-            cancellation);
+        return RunAsync(async breaks => (await PlayAsync(scenario, breaks), await PlayAsync(other, breaks)), cancellation);
     }
 
     /// <param name="cancellation">Ends the comparison, which makes room for others.</param>
@@ -35,23 +31,35 @@ public sealed class RunComparer(StateMachineRegistry machines)
         }
 
         bool isBusy = run.Commands.Count(static one => one.Command is WorldCommand.Propose) > ManyWrites;
-        return RunAsync(group, isBusy, async breaks => (run, await variant.ApplyToAsync(run, machines, breaks)), cancellation);
+        return RunAsync(
+            async breaks =>
+            {
+                RunRecording other = await variant.ApplyToAsync(run, machines, breaks);
+                return (await ComparedRun.OfAsync(run, group, machines, isBusy, breaks),
+                    await ComparedRun.OfAsync(other, group, machines, isBusy, breaks));
+            },
+            cancellation);
+    }
+
+    private async ValueTask<ComparedRun> PlayAsync(Scenario scenario, Breaks breaks)
+    {
+        RecordedScenario played = await RecordedScenario.MakeAsync(scenario, scenario.Seed, breaks);
+        bool isBusy = scenario.Workload is not null;
+        ComparedRun run = await ComparedRun.OfAsync(played.Run, GroupSpecification.DefaultName, machines, isBusy, breaks);
+        return run with { Result = played.Result };
     }
 
     /// <summary>Compares two runs, in slices where a page shares the thread.</summary>
     /// <param name="record">Makes both runs.</param>
-    internal async ValueTask<RunComparison> CompareAsync(
-        string group, bool isBusy, Func<Breaks, ValueTask<(RunRecording Left, RunRecording Right)>> record, Breaks breaks)
-    {
-        (RunRecording left, RunRecording right) = await record(breaks);
-        return await RunComparison.OfAsync(
-            await ComparedRun.OfAsync(left, group, machines, isBusy, breaks), await ComparedRun.OfAsync(right, group, machines, isBusy, breaks), breaks);
-    }
-
     private async Task<RunComparison> RunAsync(
-        string group, bool isBusy, Func<Breaks, ValueTask<(RunRecording Left, RunRecording Right)>> record, CancellationToken cancellation)
+        Func<Breaks, ValueTask<(ComparedRun Left, ComparedRun Right)>> record, CancellationToken cancellation)
     {
         using IDisposable place = _places.Take(ComparisonTexts.TooMany(MostAtOnce));
-        return await OwnThread.RunWithBreaksAsync(() => CompareAsync(group, isBusy, record, Breaks.ForThisProgram(cancellation)).AsTask());
+        return await OwnThread.RunWithBreaksAsync(async () =>
+        {
+            Breaks breaks = Breaks.ForThisProgram(cancellation);
+            (ComparedRun left, ComparedRun right) = await record(breaks);
+            return await RunComparison.OfAsync(left, right, breaks);
+        });
     }
 }

@@ -1,22 +1,30 @@
+using System.Text.RegularExpressions;
+
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>What differs in the second run of a comparison.</summary>
 /// <param name="Seed">Another seed; null for the same.</param>
-/// <param name="Options">Other options of the nodes, by name.</param>
-public sealed record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, string>> Options)
+/// <param name="Options">Other values by their names, as <c>--set</c> takes them.</param>
+public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, string>> Options)
 {
-    private const string SeedParameter = "seed2";
-    private const string OptionsParameter = "with";
+    internal const string VariantName = "variant";
+    internal const string SeedParameter = "seed2";
+    internal const string OptionsParameter = "with";
 
     public static RunVariant Same { get; } = new(null, []);
 
-    /// <summary>Reads it from an address.</summary>
+    /// <summary>Reads it from an address. <see cref="AddressCheck"/> reports the invalid parts.</summary>
     public static RunVariant From(Func<string, string?> parameter) => new(
-        long.TryParse(parameter(SeedParameter), out long seed) ? seed : null,
+        AddressValues.Whole(parameter(SeedParameter)),
         [
-            .. (parameter(OptionsParameter) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries).Select(static option => option.Split('=', 2))
-                .Where(static option => option.Length == 2).Select(static option => KeyValuePair.Create(option[0], option[1])),
+            .. Split(parameter(OptionsParameter) ?? "").Where(static option => option.Length == 2)
+                .Select(static option => KeyValuePair.Create(option[0], option[1])),
         ]);
+
+    /// <summary>The name and the value of each option. A value such as <c>10,000</c> keeps its comma.</summary>
+    internal static IEnumerable<string[]> Split(string options) =>
+        NextOption().Split(options).Where(static option => option.Length > 0)
+            .Select(static option => option.Split('=', 2, StringSplitOptions.TrimEntries));
 
     public IEnumerable<KeyValuePair<string, string?>> ToParameters() =>
     [
@@ -26,11 +34,12 @@ public sealed record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, s
 
     /// <summary>A scenario with this seed and these options.</summary>
     /// <exception cref="LabException">An option is unknown or out of its range.</exception>
-    public Scenario ApplyTo(Scenario scenario) => scenario with
+    public Scenario ApplyTo(Scenario scenario)
     {
-        Seed = Seed ?? scenario.Seed,
-        Group = scenario.Group with { Options = GroupOptions.With(scenario.Group.Options, Options) },
-    };
+        IReadOnlyList<SettingValue> settings =
+            ScenarioChanges.Read(scenario, Options.Select(static option => $"{option.Key}={option.Value}"));
+        return ScenarioChanges.Apply(scenario, isOff: false, settings) with { Seed = Seed ?? scenario.Seed };
+    }
 
     /// <summary>
     /// Repeats the commands of a run, each at its time, in a world with this seed and these options. A command that cannot be done there is
@@ -77,9 +86,20 @@ public sealed record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, s
     {
         WorldCommand.CreateGroup create => create with
         {
-            Specification = create.Specification with { Options = GroupOptions.With(create.Specification.Options, Options) },
+            Specification = create.Specification with { Options = Change(create.Specification.Options) },
         },
-        WorldCommand.ChangeOptions change => change with { Options = GroupOptions.With(change.Options, Options) },
+        WorldCommand.ChangeOptions change => change with { Options = Change(change.Options) },
         _ => command,
     };
+
+    private RaftOptions Change(RaftOptions options)
+    {
+        ILookup<bool, KeyValuePair<string, string>> isVariant =
+            Options.ToLookup(static option => option.Key.Equals(VariantName, StringComparison.OrdinalIgnoreCase));
+        string? variant = isVariant[true].Select(static option => KnownVariants.Read(option.Value)).LastOrDefault(options.Variant);
+        return GroupOptions.With(options with { Variant = variant }, isVariant[false]);
+    }
+
+    [GeneratedRegex(",(?![0-9])", RegexOptions.None, 1_000)]
+    private static partial Regex NextOption();
 }

@@ -21,7 +21,9 @@ public static class EmbedAddress
     {
         string? parts = HttpUtility.ParseQueryString(query ?? "")[Parameter];
         return parts is null ? null
-            : AllParts.Intersect(parts.Split([' ', '+', ','])).ToList() is { Count: > 0 } known ? known
+            : AllParts.Intersect(Split(parts)).ToList() is { Count: > 0 } known ? known
             : [Ring];
     }
+
+    internal static string[] Split(string parts) => parts.ToLowerInvariant().Split([' ', '+', ','], StringSplitOptions.RemoveEmptyEntries);
 }

@@ -48,6 +48,9 @@ public sealed class Lesson
     /// <summary>All nodes of the run, also later ones.</summary>
     public IReadOnlyList<NodeId> Nodes { get; }
 
+    /// <summary>What a run of the search violates, at the moment with which its lesson ends; otherwise null.</summary>
+    public Violation? Violation { get; private init; }
+
     /// <summary>Whether its author speaks of a variable of the paper's figure 2.</summary>
     internal bool NamesVariables { get; }
 
@@ -61,7 +64,9 @@ public sealed class Lesson
     public static Lesson Of(Scenario scenario, ScenarioResult result)
     {
         (IReadOnlyList<LessonMoment> moments, int start) = LessonBuilder.Build(scenario, result);
-        return new Lesson([.. moments.Take(MostMoments)], start, result.Trace, result.Began) { Scenario = scenario };
+        LessonMoment[] shown = [.. moments.Take(MostMoments)];
+        shown[^1] = shown[^1] with { Verdict = new LessonLine(LessonCheckTexts.Verdict(scenario, result), null, result.Held) };
+        return new Lesson(shown, start, result.Trace, result.Began) { Scenario = scenario };
     }
 
     /// <summary>Explains a run of the search up to its violation.</summary>
@@ -69,7 +74,12 @@ public sealed class Lesson
     {
         LinearizabilityViolation? conflict = run.FindConflict();
         Violation? violation = run.Result.Violations is [var first, ..] ? RunFaults.Fit(first, run.Run) : null;
-        TimeSpan end = conflict?.Blocked.Return is { } answered ? new TimeSpan(answered) : violation?.Time ?? run.Result.SimulatedTime;
+        if (conflict is not null)
+        {
+            violation = HistoryWords.ViolationOf(conflict);
+        }
+
+        TimeSpan end = violation?.Time ?? run.Result.SimulatedTime;
 
         // After the violation the search only heals the faults.
         TraceStep[] trace = [.. run.Trace.TakeWhile(step => step.Time < end || (step.Time == end && step.Event != TraceEvents.Violation))];
@@ -86,9 +96,15 @@ public sealed class Lesson
             Add(told, atOnce.Key, narrator.Tell(read));
         }
 
-        foreach (Operation operation in conflict?.Operations ?? [])
+        foreach (Operation operation in conflict?.Operations.Where(operation => operation.Call <= end.Ticks) ?? [])
         {
-            Add(told, new TimeSpan(operation.Return ?? operation.Call), [new LessonLine(LessonTexts.Conflicting(operation), LessonTexts.Clients)]);
+            Add(told, new TimeSpan(operation.Call), [new LessonLine(LessonTexts.Called(operation), LessonTexts.Clients)]);
+
+            // An operation that overlaps the violation is answered after the lesson's end.
+            if (new TimeSpan(operation.Return ?? operation.Call) is var answered && answered <= end)
+            {
+                Add(told, answered, [new LessonLine(LessonTexts.Conflicting(operation), LessonTexts.Clients)]);
+            }
         }
 
         if (violation is not null)
@@ -111,11 +127,12 @@ public sealed class Lesson
             moments.Add(new LessonMoment(time, title, false, lines) { StepCount = steps, FirstStep = before });
         }
 
-        return new Lesson(LessonStops.Name([.. moments.TakeLast(MostMoments)], facts), 0, trace, TimeSpan.Zero);
+        return new Lesson(LessonStops.Name([.. moments.TakeLast(MostMoments)], facts), 0, trace, TimeSpan.Zero) { Violation = violation };
     }
 
     /// <summary>Index of the latest moment up to now; -1 before the first.</summary>
-    public int PlaceAt(TimeSpan now) => Moments.TakeWhile(moment => moment.Time <= now).Count() - 1;
+    public int PlaceAt(RunPoint now) =>
+        Moments.TakeWhile(moment => moment.Point is { } point ? !now.IsBefore(point) : moment.Time <= now.Time).Count() - 1;
 
     /// <summary>
     /// Length of the time shown with a moment: events that belong together, such as an election, or the wait before a single event.
@@ -133,10 +150,18 @@ public sealed class Lesson
         return SpaceTimeScale.Nearest(Math.Clamp(sight.TotalSeconds, ShortestSight, LongestSight));
     }
 
-    /// <summary>The index of a stop by its name, or of a moment by its number from 1; null if there is none.</summary>
-    public int? PlaceOf(string? stop) => Stops.FirstOrDefault(one => one.Name == stop) is { } named ? named.Place
-        : int.TryParse(stop, out int number) && number >= 1 && number <= Moments.Count ? number - 1
-        : null;
+    /// <summary>The index of a stop by its name in any case, or of a moment by its number from 1; null if there is none.</summary>
+    public int? PlaceOf(string? stop)
+    {
+        if (LessonAddress.Beginning.Equals(stop, StringComparison.OrdinalIgnoreCase))
+        {
+            return Start;
+        }
+
+        LessonStop? named = Stops.FirstOrDefault(one => one.Name == stop)
+            ?? Stops.FirstOrDefault(one => one.Name.Equals(stop, StringComparison.OrdinalIgnoreCase));
+        return named?.Place ?? (int.TryParse(stop, out int number) && number >= 1 && number <= Moments.Count ? number - 1 : null);
+    }
 
     /// <summary>The picture at a time, without anything that comes later.</summary>
     public SpaceTimeWindow Show(TimeSpan from, TimeSpan now) => Show(from, now, _trace.Count(step => step.Time <= now));
@@ -211,6 +236,11 @@ public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, 
 
     /// <summary>Notes for the speaker, or null.</summary>
     public string? Notes { get; init; }
+
+    /// <summary>The verdict on the scenario, at the last moment of its lesson; otherwise null.</summary>
+    public LessonLine? Verdict { get; init; }
+
+    internal bool IsAt(RunPoint now) => Point is { } point ? point == now : Time == now.Time;
 }
 
 /// <param name="Section">The section of the paper or the dissertation, or null.</param>
@@ -238,50 +268,4 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
 
     /// <summary>Whether a sentence of the author names all its nodes. Then the line would say the same again.</summary>
     internal bool IsSaidBy(string saying) => !IsKey && Nodes?.All(node => NameSearch.Names(saying, node)) == true;
-}
-
-/// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>
-public static class LessonPace
-{
-    private const double Slowest = 0.001;
-
-    /// <summary>The share of the way in which time runs; the rest is a jump, which cannot miss the next moment.</summary>
-    private const double Share = 0.9;
-
-    private static readonly TimeSpan ShortWay = TimeSpan.FromSeconds(0.9);
-    private static readonly TimeSpan LongWay = TimeSpan.FromSeconds(1.8);
-    private static readonly TimeSpan First = TimeSpan.FromSeconds(1.2);
-    private static readonly TimeSpan PerCharacter = TimeSpan.FromMilliseconds(28);
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(14);
-
-    /// <summary>The time to read a moment.</summary>
-    public static TimeSpan ToRead(LessonMoment moment)
-    {
-        int characters = moment.Lines.Sum(static line => line.Words.Length) + (moment.Answer?.Length ?? 0)
-            + (moment.IsSaidNow ? moment.Sayings.Sum(static saying => saying.Length) : 0);
-        TimeSpan time = First + (characters * PerCharacter);
-        return time < Longest ? time : Longest;
-    }
-
-    /// <summary>Lets time run slowly until shortly before the next moment, to show messages under way.</summary>
-    /// <param name="way">Virtual time to the next moment; none if both have the same time.</param>
-    public static async Task TravelAsync(ILab lab, TimeSpan way, CancellationToken cancellation)
-    {
-        if (way <= TimeSpan.Zero)
-        {
-            return;
-        }
-
-        (double speed, TimeSpan time) = Travel(way);
-        await lab.Clock.SetSpeedAsync(speed, cancellation);
-        await lab.Clock.ResumeAsync(cancellation);
-        await Task.Delay(time, cancellation);
-    }
-
-    private static (double Speed, TimeSpan Time) Travel(TimeSpan way)
-    {
-        TimeSpan wanted = way < TimeSpan.FromMilliseconds(20) ? ShortWay : LongWay;
-        double speed = Math.Max(Slowest, way / wanted);
-        return (speed, way * Share / speed);
-    }
 }

@@ -9,9 +9,11 @@ public static class LessonAddress
     /// <param name="scenario">Its name.</param>
     /// <param name="seed">The seed; null for the scenario's own.</param>
     /// <param name="stop">A stop by its name, such as <c>c</c> of figure 8, or a step by its number.</param>
-    public static IReadOnlyList<KeyValuePair<string, string?>> Of(string scenario, long? seed = null, string stop = Beginning) =>
+    /// <param name="isOff">Whether it runs without its safeguard.</param>
+    public static IReadOnlyList<KeyValuePair<string, string?>> Of(
+        string scenario, long? seed = null, string stop = Beginning, bool isOff = false) =>
     [
-        .. new RunAddress(null, scenario, seed, null) { Stop = stop }.ToParameters(),
+        .. new RunAddress(null, scenario, seed, null) { Stop = stop, IsOff = isOff }.ToParameters(),
         new("view", "scenarios"),
         new("group", null),
         new(LessonView.Parameter, "1"),

@@ -46,12 +46,14 @@ internal sealed class LessonBuilder
             builder.Tell(entry, step, isExpectation: scenario.Expectations.Any(last => ReferenceEquals(last, step)));
         }
 
-        foreach (TimelineEntry entry in isSafety[true].Where(static entry => entry.Verdict is not null))
+        // The nodes of a stopped run go on while it cleans up, which is no part of its story.
+        bool isWhole = result.Stopped is null;
+        foreach (TimelineEntry entry in isSafety[true].Where(IsTold))
         {
             builder.Tell(entry, new ScenarioStep { Action = new ScenarioAction.Expect(new ScenarioFact.IsSafe()) }, isExpectation: true);
         }
 
-        if (result.Points is [.., var last])
+        if (isWhole && result.Points is [.., var last])
         {
             builder.TellUntil(last);
         }
@@ -66,6 +68,8 @@ internal sealed class LessonBuilder
                 : LessonStops.Add(
                     builder._moments, builder._facts, result, start, builder._end ?? builder._moments.Count, scenario.Group.Options.Variant),
             start);
+
+        bool IsTold(TimelineEntry check) => isWhole ? check.Verdict is not null : check.Verdict == ScenarioVerdict.Broken;
     }
 
     private void Tell(TimelineEntry entry, ScenarioStep step, bool isExpectation)
@@ -74,13 +78,18 @@ internal sealed class LessonBuilder
         RunPoint done = entry.Done!.Value;
         RunPoint begun = step.Action is ScenarioAction.EndFault ? done : entry.Begun!.Value;
         TellUntil(begun);
-        NoteStart(step);
+        bool isStart = NoteStart(step);
         if (isExpectation)
         {
             _end ??= _moments.Count;
         }
 
         int before = _moments.Count;
+        if (entry.Question is not null && step.Action is ScenarioAction.Expect && LastWordsOfStopped(done) is { } arrived)
+        {
+            TellUntil(begun = arrived);
+        }
+
         Ask(entry, step, begun);
 
         // What the step does at once belongs to its sentence. What it waits for comes after that.
@@ -105,9 +114,23 @@ internal sealed class LessonBuilder
 
         if (entry.Hint is not null)
         {
-            lines.AddRange(entry.Remarks.Select(static remark => new LessonLine($"{Words.Sentence(remark)}.")));
+            lines.AddRange(entry.Remarks.Select(static remark => new LessonLine($"{Words.Sentence(remark)}.") { IsKey = true }));
         }
 
+        AddStep(entry, step, now, lines, deed);
+        TellUntil(done);
+        _isChecking = false;
+        TellVerdict(entry, step, done);
+        KeepInSight(entry.Telling?.Entry, before);
+        if (isStart && _start == _moments.Count)
+        {
+            // The step has no words of its own, and the next moment may already be a fault.
+            _start = Math.Max(0, _start - 1);
+        }
+    }
+
+    private void AddStep(TimelineEntry entry, ScenarioStep step, RunPoint now, List<LessonLine> lines, string? deed)
+    {
         int told = _moments.Count;
         if (entry.Say is { } say)
         {
@@ -133,11 +156,24 @@ internal sealed class LessonBuilder
         {
             _moments[told] = _moments[told] with { Deed = entry.Report?.Deed };
         }
+    }
 
-        TellUntil(done);
-        _isChecking = false;
-        TellVerdict(entry, step, done);
-        KeepInSight(entry.Telling?.Entry, before);
+    /// <summary>
+    /// The arrival of the last message that a crashed node had sent, if no timer runs out before it. Such a message restarts a timer, so
+    /// the picture can answer a question only after it.
+    /// </summary>
+    private RunPoint? LastWordsOfStopped(RunPoint end)
+    {
+        HashSet<NodeId> crashed =
+        [
+            .. _result.Trace.Take(_told).Where(static step => step.Event is TraceEvents.Crash or TraceEvents.Restart)
+                .GroupBy(static step => step.Node).Where(static steps => steps.Last().Event == TraceEvents.Crash)
+                .Select(static steps => steps.Key),
+        ];
+        return _result.Trace.Zip(_result.Points, static (step, point) => (Step: step, Point: point)).Skip(_told)
+            .TakeWhile(one => one.Point.IsBefore(end) && one.Step.Event != TraceEvents.Timeout)
+            .Where(one => one.Step is { Event: TraceEvents.Recv, Message.From: var sender } && crashed.Contains(sender))
+            .Select(static one => (RunPoint?)one.Point).LastOrDefault();
     }
 
     /// <summary>Gives an entry to the sentences of a step, and to its verdict, which may stand in an earlier moment.</summary>
@@ -174,14 +210,18 @@ internal sealed class LessonBuilder
     }
 
     /// <summary>The story begins where the author first waits for a leader, unless something was broken before. Slow links are part of the setting.</summary>
-    private void NoteStart(ScenarioStep step)
+    /// <returns>Whether it begins with this step.</returns>
+    private bool NoteStart(ScenarioStep step)
     {
         _isUnderWay |= step.Stop is not null || (step.Action is not ScenarioAction.Link && step.Action?.Faults.Any() == true);
         if (!_isUnderWay && step.When is ScenarioFact.Leader { State: not LeaderState.None })
         {
             _start = _moments.Count;
             _isUnderWay = true;
+            return true;
         }
+
+        return false;
     }
 
     /// <summary>A check stands beside what it is about, where the state is still the same and there is room. Those at the end stand together.</summary>

@@ -5,8 +5,6 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>The base of all panels: it renders after every change of the shared state, and shows errors of actions.</summary>
 public abstract class DashboardPanel : ComponentBase, IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
-
     private readonly List<IDisposable> _disposables = [];
     private readonly CancellationTokenSource _gone = new();
     private bool _isOver;
@@ -38,27 +36,25 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
     protected virtual Task OnStateChangedAsync() => Task.CompletedTask;
 
     /// <summary>Runs an action and shows its error, if any, as a message.</summary>
-    /// <param name="within">Time limit by the wall clock, because a stopped world does not answer; null for ten seconds.</param>
+    /// <remarks>It has no timeout of its own. Calls count the group's time, so they wait while the user has stopped that.</remarks>
     /// <returns>Whether the action succeeded.</returns>
-    protected async Task<bool> DoAsync(Func<Task> action, TimeSpan? within = null)
+    protected async Task<bool> DoAsync(Func<Task> action)
     {
         try
         {
-            await action().WaitAsync(within ?? Patience);
+            await action();
             return true;
         }
-        catch (TimeoutException)
+        catch (OperationCanceledException) when (State.Left.IsCancellationRequested || Gone.IsCancellationRequested)
         {
-            Notify(Diagnostic.Parse(CommonTexts.NoAnswer));
+            // The user has left.
         }
         catch (Exception exception) when (exception is LabException or ArgumentException)
         {
-            Notify(Diagnostic.Of(exception));
+            Messages.Warn(CommonTexts.Refused, Diagnostic.Of(exception).Paragraph());
         }
 
         return false;
-
-        void Notify(Diagnostic reason) => Messages.Warn(CommonTexts.Refused, reason.Paragraph());
     }
 
     protected Task DoAsync(Action action) => DoAsync(() =>
@@ -83,7 +79,7 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
     {
         try
         {
-            StepHistories.Watched watched = await histories.WatchAsync(State.Lab, State.GroupName, Gone);
+            StepHistories.Watched watched = await histories.WatchAsync(State.Lab, State.GroupName, State.Life, Gone);
             Own(watched);
             return watched.History;
         }
@@ -113,9 +109,14 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
 /// <summary>A panel that shows a <see cref="GroupActivity"/> and keeps it working.</summary>
 public abstract class ActivityPanel : DashboardPanel
 {
+    private static readonly ActivityReport NoReport = new();
+
     protected GroupActivity Activity => State.Activities.Of(State.GroupName);
 
-    protected ActivityReport Report => Activity.Latest;
+    /// <summary>Empty until the activity has seen the group that the page shows.</summary>
+    protected ActivityReport Report => Activity.Latest is var latest && latest.Life == State.Life ? latest : NoReport;
+
+    private protected IReadOnlyList<KnownSession> Sessions => Report.Number > 0 ? Activity.Sessions.All : [];
 
     protected virtual bool WantsStates => false;
 

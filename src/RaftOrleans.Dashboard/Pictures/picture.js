@@ -3,6 +3,7 @@
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 const shapes = "path, line, circle, ellipse, rect, polygon, polyline, text";
+const controls = ".steer";
 const geometry = [
   "x", "y", "x1", "x2", "y1", "y2", "cx", "cy", "r", "rx", "ry", "width", "height", "d", "points", "viewBox", "preserveAspectRatio", "pathLength",
 ];
@@ -166,7 +167,7 @@ function copy(element) {
 function drawElement(element, box, svg) {
   const style = getComputedStyle(element);
   const place = element.getBoundingClientRect();
-  if (isHidden(style) || place.width <= 1) {
+  if (isHidden(style) || place.width <= 1 || element.matches(controls)) {
     return;
   }
   const [x, y] = [place.left - box.left, place.top - box.top];
@@ -242,6 +243,7 @@ function drawText(node, style, parent, box, svg) {
     const text = make("text", {
       x: line.left - box.left, y: line.top - box.top + line.height * above / (above + below), textLength: line.right - line.left, lengthAdjust: "spacingAndGlyphs",
     });
+    text.setAttributeNS("http://www.w3.org/XML/1998/namespace", "xml:space", "preserve");
     setFont(text, style);
     paint(text, "fill", style.color);
     text.textContent = line.text;

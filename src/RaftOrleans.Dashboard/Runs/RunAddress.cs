@@ -4,49 +4,69 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Run">The text of a recording (<see cref="SavedRuns"/>), or null.</param>
 /// <param name="Scenario">The name of a built-in scenario, the text of a user's own (<see cref="SavedRuns"/>), or null.</param>
 /// <param name="Seed">The seed; null for the scenario's own.</param>
-/// <param name="Time">The moment; null for the end of a recording, or the beginning of a scenario.</param>
+/// <param name="Time">Alone, it means the last event of that time; null for the end of a recording, or the beginning of a scenario.</param>
 public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeSpan? Time)
 {
+    internal const string SeedParameter = "seed";
+    internal const string TimeParameter = "time";
+    internal const string EventsParameter = "events";
+    internal const string CommandsParameter = "commands";
+    internal const string OffParameter = "off";
+
     private const string RunParameter = "run";
     private const string ScenarioParameter = "scenario";
-    private const string SeedParameter = "seed";
-    private const string TimeParameter = "time";
     private const string StopParameter = "stop";
 
     /// <summary>The world of the host, now.</summary>
     public static RunAddress Live { get; } = new(null, null, null, null);
 
-    /// <summary>A stop of the run's lesson by its name, or a step by its number; null outside a lesson.</summary>
+    /// <summary>A stop of the run's lesson by its name, or a step by its number. It goes before the time and the point.</summary>
     public string? Stop { get; init; }
+
+    /// <summary>Whether the scenario runs without its safeguard.</summary>
+    public bool IsOff { get; init; }
+
+    /// <summary>The exact moment, since many events may have the same time; null in an address with only a time.</summary>
+    public RunPoint? Point => Time is { } time && Counts is var (events, commands) ? new RunPoint(events, commands, time) : null;
 
     /// <summary>Whether it means the world of the host.</summary>
     public bool IsLive => Run is null && Scenario is null;
 
-    /// <summary>Whether two addresses show the same run, at any moment.</summary>
-    public bool IsSameRun(RunAddress other) => this with { Time = null, Stop = null } == other with { Time = null, Stop = null };
+    private (long Events, int Commands)? Counts { get; init; }
 
     public static RunAddress From(Func<string, string?> parameter)
     {
         string? run = parameter(RunParameter);
         string? scenario = run is null ? parameter(ScenarioParameter) : null;
-        return run is null && scenario is null ? Live : new RunAddress(
-            run,
-            scenario,
-            long.TryParse(parameter(SeedParameter), out long seed) ? seed : null,
-            decimal.TryParse(parameter(TimeParameter), out decimal time) && time is >= 0 and < 1e7m
-                ? new TimeSpan((long)(time * TimeSpan.TicksPerSecond))
-                : null)
-        {
-            Stop = parameter(StopParameter),
-        };
+        return run is null && scenario is null
+            ? Live
+            : new RunAddress(run, scenario, AddressValues.Whole(parameter(SeedParameter)), AddressValues.Time(parameter(TimeParameter)))
+            {
+                Stop = parameter(StopParameter),
+                IsOff = AddressValues.Flag(parameter(OffParameter)) == true,
+                Counts = (AddressValues.Count(parameter(EventsParameter)), AddressValues.Count(parameter(CommandsParameter)))
+                    is ({ } events, { } commands) ? (events, (int)Math.Min(commands, int.MaxValue)) : null,
+            };
     }
+
+    /// <summary>The same run at another moment.</summary>
+    public RunAddress At(RunPoint point) => this with { Time = point.Time, Counts = (point.Events, point.Commands), Stop = null };
+
+    /// <inheritdoc cref="At(RunPoint)"/>
+    public RunAddress At(TimeSpan? time, string? stop) => this with { Time = time, Counts = null, Stop = stop };
+
+    /// <summary>Whether two addresses show the same run, at any moment.</summary>
+    public bool IsSameRun(RunAddress other) => At(null, null) == other.At(null, null);
 
     public IReadOnlyList<KeyValuePair<string, string?>> ToParameters() =>
     [
         new(RunParameter, Run),
         new(ScenarioParameter, Scenario),
         new(SeedParameter, Seed?.ToString()),
+        new(OffParameter, IsOff ? "1" : null),
         new(TimeParameter, Time is { } time ? (time.Ticks / (decimal)TimeSpan.TicksPerSecond).ToString("0.#######") : null),
+        new(EventsParameter, Counts?.Events.ToString()),
+        new(CommandsParameter, Counts?.Commands.ToString()),
         new(StopParameter, Stop),
     ];
 }

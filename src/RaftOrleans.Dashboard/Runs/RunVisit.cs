@@ -18,10 +18,11 @@ public sealed class RunVisit(
     /// <summary>Key in the browser's storage for one tab: the run in its address, if that is the host's world.</summary>
     private const string OwnRun = "own-run";
 
+    private readonly TabStorage _tab = new(script);
     private readonly List<RunAddress> _written = [];
     private RunAddress _address = RunAddress.Live;
     private RunAddress _read = RunAddress.Live;
-    private (long Events, TimeSpan Now, TimeSpan End, string? Stop)? _noted;
+    private (RunPoint Point, TimeSpan End, string? Stop)? _noted;
 
     /// <summary>The run as it was opened, to notice when the user does something else.</summary>
     private (RunAddress Address, RunRecording Run)? _opened;
@@ -68,7 +69,7 @@ public sealed class RunVisit(
             _written.RemoveRange(0, place + 1);
         }
 
-        if (_isBusy || _isOver)
+        if (_isBusy || _isOver || state.Wrong is not null)
         {
             return;
         }
@@ -121,11 +122,7 @@ public sealed class RunVisit(
     private async Task GoToAsync(OpenedWorld here, RunAddress wanted)
     {
         Stop = wanted.Stop;
-        if (Stop is null && wanted.Time is { } moment)
-        {
-            RunOpener.Check(moment, (await here.Lab.Clock.GetStatusAsync()).End);
-            await here.Lab.Stepping.RewindAsync(moment);
-        }
+        await RunOpener.GoToAsync(here, wanted);
     }
 
     private async Task OpenAsync(RunAddress wanted)
@@ -153,7 +150,7 @@ public sealed class RunVisit(
     /// <summary>Writes the moment into the address while time is stopped, and removes it when the host's world runs.</summary>
     public async Task NoteAsync(ClockStatus clock)
     {
-        if (_isBusy || Problem is not null)
+        if (_isBusy || Problem is not null || state.Wrong is not null)
         {
             return;
         }
@@ -172,16 +169,17 @@ public sealed class RunVisit(
                     Write(RunAddress.Live);
                 }
             }
-            else if (_noted != (clock.Events, clock.Now, clock.End, Stop))
+            else if (_noted != (clock.Point, clock.End, Stop))
             {
-                _noted = (clock.Events, clock.Now, clock.End, Stop);
+                _noted = (clock.Point, clock.End, Stop);
                 RunRecording run = await state.Lab.Stepping.GetKnownRunAsync();
 
                 // Until the user does something else, the address that opened the run stays valid.
                 bool isAsOpened = _opened is { } opened && run.Commands.SequenceEqual(opened.Run.Commands);
                 IsAnotherWay = _opened is not null && !isAsOpened;
-                Write(isAsOpened ? _opened!.Value.Address with { Time = clock.Now, Stop = Stop } : new RunAddress(runs.Save(run), null, clock.Seed, clock.Now));
-                await RememberOwnAsync((World is null ? _address.Run : null) ?? "");
+                RunAddress whole = isAsOpened ? _opened!.Value.Address : new RunAddress(runs.Save(run), null, clock.Seed, null);
+                Write(isAsOpened && IsAtStop(clock.Point) ? whole.At(clock.Now, Stop) : whole.At(clock.Point));
+                await _tab.WriteAsync(OwnRun, (World is null ? _address.Run : null) ?? "");
             }
         }
         catch (LabException)
@@ -234,33 +232,12 @@ public sealed class RunVisit(
         }
 
         ClockStatus clock = await host.Clock.GetStatusAsync();
-        return clock.IsPaused && clock.Now == wanted.Time && await IsOwnAsync(wanted.Run)
+        return clock.IsPaused && clock.Now == wanted.Time && (wanted.Point ?? clock.Point) == clock.Point
+            && await _tab.ReadAsync(OwnRun) == wanted.Run
             && runs.Save(await host.Stepping.GetKnownRunAsync()) == wanted.Run;
     }
 
-    /// <summary>Whether this page showed the host's world before the reload.</summary>
-    private async Task<bool> IsOwnAsync(string run)
-    {
-        try
-        {
-            return await script.InvokeAsync<string?>("sessionStorage.getItem", OwnRun) == run;
-        }
-        catch (JSException)
-        {
-            // The browser's settings forbid storage.
-            return false;
-        }
-    }
-
-    private async Task RememberOwnAsync(string run)
-    {
-        try
-        {
-            await script.InvokeVoidAsync("sessionStorage.setItem", OwnRun, run);
-        }
-        catch (Exception failure) when (failure is JSException or JSDisconnectedException or OperationCanceledException)
-        {
-            // Without storage or connection, the page shows a copy after a reload.
-        }
-    }
+    /// <summary>A user may have stepped on from the stop, on another page than the lesson.</summary>
+    private bool IsAtStop(RunPoint now) =>
+        World?.Lesson is { } lesson && lesson.PlaceOf(Stop) is { } place && lesson.Moments[place].IsAt(now);
 }

@@ -3,41 +3,35 @@ using System.Collections.Concurrent;
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>A run that violates a property, as the page shows it.</summary>
-/// <param name="Violation">The first violation.</param>
 /// <param name="Lesson">It ends with the violation.</param>
 /// <param name="Address">Opens the world of the run at the violation.</param>
-/// <param name="File">Address of the run as a file.</param>
-/// <param name="Report">Address of the report.</param>
-public sealed record SearchFinding(FailingRun Run, Violation Violation, Lesson Lesson, RunAddress Address, string File, string Report)
+public sealed record SearchFinding(FailingRun Run, Lesson Lesson, RunAddress Address, KeptFile File, KeptFile Report)
 {
+    public Violation Violation => Lesson.Violation!;
+
     /// <summary>Faults of the run beyond Raft's model, which explain the violation.</summary>
     public IReadOnlyList<string> Beyond => FaultCatalog.BeyondIn(Run.Plan.Faults);
 
-    public TimeSpan Moment => Lesson.Moments[^1].Time;
-
     /// <summary>Repeats a run and explains it.</summary>
-    /// <param name="isLasting">Whether to keep the files as long as the host runs.</param>
     /// <returns>Null if the run violates nothing any more, because the program has changed.</returns>
-    public static SearchFinding? Of(FailingRun run, SavedRuns runs, KeptFiles files, bool isLasting = false)
+    public static SearchFinding? Of(FailingRun run, SavedRuns runs, KeptFiles files)
     {
         RecordedSearchRun recorded = run.Record();
-        if (recorded.Result.Violations is not [var violation, ..])
+        if (recorded.Result.Violations.Count == 0)
         {
             return null;
         }
 
         Lesson lesson = Lesson.Of(recorded);
         string report = Path.ChangeExtension(run.FileName, ".html");
-        string command = $"raft replay {run.FileName}{VariantsOption.For(run.Plan.Options.Variant)}";
         return new SearchFinding(
             run,
-            violation,
             lesson,
-            new RunAddress(runs.Save(RunRecording.Of(run)), null, run.Plan.Seed, lesson.Moments[^1].Time),
-            files.Keep(new KeptFile(run.FileName, run.ToJson) { IsLasting = isLasting }),
+            new RunAddress(runs.Save(RunRecording.Of(run)), null, run.Plan.Seed, lesson.Violation!.Time),
+            files.Keep(run.FileName, run.ToJson),
 
             // Repeats the run on request instead of keeping its steps.
-            files.Keep(new KeptFile(report, () => new RunReport(run.Record().Evidence([command])).ToHtml()) { IsLasting = isLasting }));
+            files.Keep(report, () => new RunReport(run.Record().Evidence([SearchTexts.Replay(run)])).ToHtml()));
     }
 }
 
@@ -48,7 +42,7 @@ public sealed class KnownFindings
     private readonly Func<BrokenRule, SearchFinding?> _make;
 
     public KnownFindings(SavedRuns runs, KeptFiles files)
-        : this(rule => KnownRuns.Find(rule) is { } run ? SearchFinding.Of(run, runs, files, isLasting: true) : null)
+        : this(rule => KnownRuns.Find(rule) is { } run ? SearchFinding.Of(run, runs, files) : null)
     {
     }
 

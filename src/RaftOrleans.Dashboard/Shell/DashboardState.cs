@@ -10,8 +10,9 @@ namespace RaftOrleans.Web.Dashboard;
 /// </summary>
 public sealed class DashboardState : IDisposable
 {
+    internal const string ViewParameter = "view";
+
     private const string GroupParameter = "group";
-    private const string ViewParameter = "view";
 
     private readonly NavigationManager _navigation;
     private readonly BrowserAddress _address;
@@ -79,11 +80,20 @@ public sealed class DashboardState : IDisposable
     /// <summary>Cancelled when the browser leaves.</summary>
     public CancellationToken Left => _left.Token;
 
+    /// <summary>The value of the address that the page names instead of showing anything; mostly null.</summary>
+    internal WrongValue? Wrong { get; private set; }
+
+    /// <inheritdoc cref="GroupWatch.Life"/>
+    internal long Life => _watch?.Life ?? 0;
+
+    /// <summary>The key of all components that know something of the group. They begin anew when it changes.</summary>
+    internal (ILab Lab, string Group, long Life) Subject => (Lab, GroupName, Life);
+
     /// <summary>Whether the <see cref="Problem"/> is that the group does not exist.</summary>
     internal bool IsGroupMissing => _watch?.IsMissing == true;
 
     /// <summary>Whether the Cluster page shows a group whose time the user has stopped, so that a step is the main thing to do.</summary>
-    internal bool IsStepping => View == PanelList.Cluster && Sample is { Speed: 0 } && !ScenarioNotice.IsOfScenario(GroupName);
+    internal bool IsStepping => View == PanelList.Cluster && Sample is { Speed: 0 } && !LiveScenario.IsGroupOfRun(GroupName);
 
     /// <summary>The parameters with the changes that the browser has not reported yet.</summary>
     private NameValueCollection LatestParameters => _address.LatestQuery == _address.Query ? _parameters : HttpUtility.ParseQueryString(_address.LatestQuery);
@@ -174,7 +184,8 @@ public sealed class DashboardState : IDisposable
 
     /// <summary>A link to a node, a run or a moment need not name a page. It means the one that shows all of it.</summary>
     private static string ViewOf(NameValueCollection parameters) =>
-        ValueOf(parameters, ViewParameter) ?? (parameters.AllKeys.All(static name => name is null or GroupParameter) ? "" : PanelList.Cluster);
+        ValueOf(parameters, ViewParameter)?.ToLowerInvariant()
+        ?? (parameters.AllKeys.All(static name => name is null or GroupParameter) ? "" : PanelList.Cluster);
 
     private void Go(IEnumerable<KeyValuePair<string, string?>> parameters, bool isNewPage) => _address.Change(AddressWith(parameters), isNewPage);
 
@@ -183,6 +194,7 @@ public sealed class DashboardState : IDisposable
         _parameters = HttpUtility.ParseQueryString(_address.Query);
         GroupName = GetParameter(GroupParameter) ?? GroupSpecification.DefaultName;
         View = ViewOf(_parameters);
+        Wrong = AddressCheck.FindWrong(GetParameter);
         Selection = Selection.From(GetParameter);
         if (_subscription is not null)
         {

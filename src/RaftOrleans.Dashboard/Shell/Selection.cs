@@ -3,8 +3,11 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>What the user has selected, on all panels. Parts combine: an entry on a node is one selection.</summary>
 public sealed record Selection
 {
-    /// <summary>In seconds since 1970, which real time counts from; the calendar ends in the year 9999.</summary>
-    private const decimal LatestMoment = 100_000_000_000;
+    internal const string NodeParameter = "node";
+    internal const string PeerParameter = "peer";
+    internal const string EntryParameter = "entry";
+    internal const string MessageParameter = "message";
+    internal const string MomentParameter = "at";
 
     public static Selection Nothing { get; } = new();
 
@@ -27,29 +30,22 @@ public sealed record Selection
 
     public static Selection Of(NodeId from, NodeId to) => new() { Node = from, Peer = to };
 
-    /// <summary>Reads it from an address, without the invalid parts.</summary>
-    public static Selection From(Func<string, string?> parameter)
+    /// <summary>Reads it from an address. <see cref="AddressCheck"/> reports the invalid parts.</summary>
+    public static Selection From(Func<string, string?> parameter) => new()
     {
-        return new Selection
-        {
-            Node = NodeId.TryParse(parameter("node"), out NodeId node) ? node : NodeId.None,
-            Peer = NodeId.TryParse(parameter("peer"), out NodeId peer) && peer != node ? peer : NodeId.None,
-            Entry = Number(parameter("entry")),
-            Message = Number(parameter("message")),
-            Moment = decimal.TryParse(parameter("at"), out decimal seconds) && seconds is >= 0 and < LatestMoment
-                ? TimeSpan.FromSeconds((double)seconds)
-                : null,
-        };
-
-        static long Number(string? text) => long.TryParse(text, out long number) && number > 0 ? number : 0;
-    }
+        Node = NodeId.TryParse(parameter(NodeParameter), out NodeId node) ? node : NodeId.None,
+        Peer = NodeId.TryParse(parameter(PeerParameter), out NodeId peer) && peer != node ? peer : NodeId.None,
+        Entry = AddressValues.Count(parameter(EntryParameter)) ?? 0,
+        Message = AddressValues.Count(parameter(MessageParameter)) ?? 0,
+        Moment = AddressValues.Time(parameter(MomentParameter)),
+    };
 
     public IEnumerable<KeyValuePair<string, string?>> ToParameters() =>
     [
-        new("node", Node.IsNone ? null : Node.ToString()),
-        new("peer", Peer.IsNone ? null : Peer.ToString()),
-        new("entry", Entry == 0 ? null : Entry.ToString()),
-        new("message", Message == 0 ? null : Message.ToString()),
-        new("at", Moment?.TotalSeconds.ToString("0.######")),
+        new(NodeParameter, Node.IsNone ? null : Node.ToString()),
+        new(PeerParameter, Peer.IsNone ? null : Peer.ToString()),
+        new(EntryParameter, Entry == 0 ? null : Entry.ToString()),
+        new(MessageParameter, Message == 0 ? null : Message.ToString()),
+        new(MomentParameter, Moment?.TotalSeconds.ToString("0.######")),
     ];
 }

@@ -81,6 +81,12 @@ const dashboard = window.dashboard = {
     return document.fullscreenElement ? document.exitFullscreen() : document.querySelector(selector)?.requestFullscreen();
   },
 
+  // Blazor would give up on a lost host after six minutes.
+  connect() {
+    const retryIntervalMilliseconds = attempts => Math.min(attempts * 250, 3000);
+    return Blazor.start({ circuit: { reconnectionOptions: { maxRetries: Infinity, retryIntervalMilliseconds } } });
+  },
+
   // The server may refuse the connection, as behind a proxy whose name it does not know. Its answer says what to do.
   async explain() {
     const notice = document.getElementById("connecting");
@@ -122,13 +128,17 @@ const dashboard = window.dashboard = {
   // The first Tab leads to the main button. When that is replaced or disabled, the focus waits beside it and goes to the next one.
   guideFocus() {
     let place = null;
-    document.addEventListener("pointerdown", () => place = null, true);
+
+    // A Tab from the last control leaves the page. The next one must reach the controls before the main button.
+    let isTabbing = false;
+    document.addEventListener("pointerdown", () => [place, isTabbing] = [null, false], true);
     document.addEventListener("keydown", event => {
       const main = dashboard.mainButton();
-      if (event.key === "Tab" && !event.shiftKey && main && document.activeElement === document.body && !dashboard.isDialogOpen()) {
+      if (event.key === "Tab" && !event.shiftKey && !isTabbing && main && document.activeElement === document.body && !dashboard.isDialogOpen()) {
         event.preventDefault();
         main.focus();
       }
+      isTabbing = event.key === "Tab";
       place = document.activeElement.closest("[data-keeps-focus]");
     }, true);
     new MutationObserver(() => {
@@ -232,7 +242,7 @@ addEventListener("DOMContentLoaded", () => {
 // After a restart the host does not know this page any more.
 addEventListener("DOMContentLoaded", () => document.getElementById("components-reconnect-modal")
   ?.addEventListener("components-reconnect-state-changed", event => {
-    if (event.detail.state === "rejected") {
+    if (["rejected", "resume-failed", "failed"].includes(event.detail.state)) {
       location.reload();
     }
   }));

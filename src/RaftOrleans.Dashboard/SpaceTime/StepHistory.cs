@@ -23,6 +23,9 @@ public sealed class StepHistory
 
     public StepHistory() => Clear();
 
+    /// <summary>Of earlier times it knows nothing.</summary>
+    internal TimeSpan Begin { get; set; }
+
     /// <summary>Adds a step. This must be fast, because the world waits.</summary>
     public void Take(TraceStep step)
     {

@@ -69,9 +69,9 @@ internal sealed class StartActions(DashboardState state, GroupActions actions, R
         {
             await answer;
         }
-        catch (LabException)
+        catch (Exception ended) when (ended is LabException or OperationCanceledException)
         {
-            // A leader that is cut off cannot answer.
+            // A leader that is cut off cannot answer, and the user may leave first.
         }
     }
 }

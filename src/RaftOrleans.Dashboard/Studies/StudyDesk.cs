@@ -3,7 +3,7 @@ using Microsoft.JSInterop;
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>The study of one browser tab: its form, and its latest run. The run stops when the page is left or reloaded.</summary>
-internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files, IJSRuntime browser) : IDisposable
+internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files, PageDialogs dialogs, IJSRuntime browser) : IDisposable
 {
     /// <summary>Stands in the address in the place of a scenario's name.</summary>
     public const string Address = "study";
@@ -12,15 +12,26 @@ internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files,
 
     private readonly TabStudy _tab = new(browser);
 
-    /// <summary>Null until <see cref="RestoreAsync"/> or <see cref="Open"/>.</summary>
+    /// <summary>Null until <see cref="RestoreAsync"/>.</summary>
     public StudyForm? Form { get; private set; }
 
     public StudyPlay? Play { get; private set; }
 
-    public void Open(string fileName, string text) =>
-        _tab.SaveForm(Form = (Form ?? new()) with { FileName = fileName, Text = text, Vary = "", Runs = "" });
+    /// <summary>Replaces the study and its result. If the user has edited its text, it asks first.</summary>
+    /// <returns>False if the user keeps the edited text.</returns>
+    public async Task<bool> OpenAsync(string fileName, string text)
+    {
+        StudyForm? shown = Form ?? (await _tab.ReadAsync())?.Form;
+        if (shown is { IsEdited: true } && !await dialogs.AskAsync(StudyTexts.Title, StudyTexts.DiscardQuestion(shown.FileName)))
+        {
+            return false;
+        }
 
-    public void OpenExample(string name) => Open($"{name}.yaml", ScenarioLibrary.Shipped.Load(name).Text);
+        Open(fileName, text);
+        return true;
+    }
+
+    public Task<bool> OpenExampleAsync(string name) => OpenAsync($"{name}.yaml", ScenarioLibrary.Shipped.Load(name).Text);
 
     /// <summary>Continues with what the tab had before a reload, or else with an example.</summary>
     public async Task RestoreAsync()
@@ -29,7 +40,7 @@ internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files,
         Form ??= saved?.Form;
         if (Form is null)
         {
-            OpenExample(FirstExample);
+            Open($"{FirstExample}.yaml", ScenarioLibrary.Shipped.Load(FirstExample).Text);
         }
 
         Form!.IsOnHost &= plays.HostWorld == ScenarioPlays.Orleans;
@@ -53,4 +64,12 @@ internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files,
     }
 
     public void Dispose() => Play?.Stop();
+
+    private void Open(string fileName, string text)
+    {
+        Play?.Stop();
+        Play = null;
+        Form = (Form ?? new()) with { FileName = fileName, Text = text, OpenedText = text, Vary = "", Runs = "" };
+        _tab.SaveOpened(Form);
+    }
 }

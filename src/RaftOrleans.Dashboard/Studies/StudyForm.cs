@@ -9,6 +9,9 @@ internal sealed record StudyForm
 
     public string Text { get; set; } = "";
 
+    /// <summary>The text as it was opened, to tell whether the user has edited it.</summary>
+    public string OpenedText { get; set; } = "";
+
     /// <summary>Values of <c>--vary</c>, with semicolons between them.</summary>
     public string Vary { get; set; } = "";
 
@@ -18,6 +21,9 @@ internal sealed record StudyForm
 
     public bool IsOnHost { get; set; }
 
+    /// <summary>A browser ends the lines of a text field in its own way.</summary>
+    internal bool IsEdited => Text.ReplaceLineEndings() != OpenedText.ReplaceLineEndings();
+
     /// <exception cref="ScenarioFormatException">The text is no scenario.</exception>
     /// <exception cref="LabException">The study is invalid or too large.</exception>
     public StudyPlay Plan()
@@ -25,23 +31,26 @@ internal sealed record StudyForm
         Scenario file = ScenarioFile.Draft(Text, FileName);
         string[] varied = Vary.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         Variation[] typed = [.. varied.Select(text => Variation.Parse(text, file.Parameters) ?? throw Invalid(StudyTexts.BadVary(text)))];
-        string[] names = [.. typed.SelectMany(static one => one.Settings).Select(static setting => setting.Name)];
         StudyPlan plan = new(
-            [.. typed, .. file.Study?.Variations.Where(one => !one.Settings.All(setting => names.Contains(setting.Name))) ?? []],
+            Variation.Combine(typed, file, set: []),
             values => ScenarioChanges.Apply(file, isOff: false, values),
             PlacesOf(file),
-            (int)Math.Clamp(ValueText.Number(Runs) ?? file.Study?.Runs ?? DefaultRuns, 1, int.MaxValue),
+            Runs.Trim().Length == 0 ? file.Study?.Runs ?? DefaultRuns : ReadRuns(),
             file.Seed);
 
         // The user has no file of an example, and the console finds that by its name.
         bool isExample = ScenarioLibrary.Shipped.Studies.Files.Any(one => Path.GetFileName(one) == FileName && TextFile.Read(one) == Text);
-        string name = isExample ? file.Name : $"\"{FileName}\"";
-        string options = string.Concat(varied.Select(static text => $" --vary \"{text}\""));
+        string name = isExample ? file.Name : ShellWord.Quoted(FileName);
+        string options = string.Concat(varied.Select(static text => $" --vary {ShellWord.Quoted(text)}"));
         options += VariantsOption.For(plan.Variants.Select(static one => one.Scenario.Group.Options.Variant).Max(StringComparer.Ordinal));
         return new StudyPlay(file, plan, $"raft scenario run {name}{options} --runs {plan.Runs} --on {string.Join(',', plan.Places)}");
     }
 
     private static LabException Invalid(string message) => new(LabFailure.Invalid, message);
+
+    private int ReadRuns() => ValueText.Amount(Runs) is >= 1 and <= ScenarioStudy.MaxRuns and long runs
+        ? (int)runs
+        : throw Invalid(StudyTexts.BadRuns(Runs));
 
     private string[] PlacesOf(Scenario file) => (IsSimulated, IsOnHost) switch
     {

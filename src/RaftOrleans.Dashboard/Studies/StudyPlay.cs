@@ -79,20 +79,19 @@ internal sealed class StudyPlay(Scenario file, StudyPlan plan, string command) :
         [
             .. summary.Leading.Union(summary.Measures).OrderBy(measure => measure != summary.Headline)
                 .SelectMany(measure => charts.Main(measure).Select((one, place) =>
-                    (one.Name, place == 0 ? measure.Noun : $"{measure.Noun}, chart {place + 1}", ChartSvg.Element(one.Chart)))),
+                    (one.Name, place == 0 ? measure.Noun : $"{measure.Noun}, chart {place + 1}", ChartSvg.Compact(one.Chart)))),
         ];
         return new StudyFiles(
             Prose.Sentences(StudyAnswer.Of(summary), summary.Verdict),
             pictures,
             [.. new StudyNotes(summary).Hints()],
             html,
-            files.Keep(new($"{file.Name}.html", () => html)),
-            files.Keep(new($"{file.Name}.csv", () => csv)));
+            files.Keep($"{file.Name}.html", () => html),
+            files.Keep($"{file.Name}.csv", () => csv));
     }
 }
 
 /// <param name="Charts">The most telling one first.</param>
-/// <param name="Report">The address of <paramref name="Html"/>.</param>
-/// <param name="Csv">The address of the rows.</param>
+/// <param name="Report"><paramref name="Html"/> as a file.</param>
 internal sealed record StudyFiles(
-    string Verdict, (string Name, string Label, string Svg)[] Charts, string[] Hints, string Html, string Report, string Csv);
+    string Verdict, (string Name, string Label, string Svg)[] Charts, string[] Hints, string Html, KeptFile Report, KeptFile Csv);

@@ -13,7 +13,13 @@ internal sealed class TabStudy(IJSRuntime browser)
 
     private int _starts;
 
-    public void SaveForm(StudyForm form) => _ = CallAsync("save", "form", JsonSerializer.Serialize(form, StudyJson.Default.StudyForm));
+    /// <summary>Saves another study, which has no rows yet.</summary>
+    public void SaveOpened(StudyForm form)
+    {
+        _starts++;
+        _ = CallAsync("start", "null");
+        _ = CallAsync("save", "form", JsonSerializer.Serialize(form, StudyJson.Default.StudyForm));
+    }
 
     /// <returns>Saves a finished row, until the next study starts.</returns>
     public Action<StudyRow> SaveStart(StudyForm form)
@@ -38,13 +44,11 @@ internal sealed class TabStudy(IJSRuntime browser)
             await using Stream json = await saved.OpenReadStreamAsync(MaxBytes);
             return await JsonSerializer.DeserializeAsync(json, StudyJson.Default.SavedStudy);
         }
-        catch (Exception failure) when (failure is JsonException or TimeoutException || IsOfBrowser(failure))
+        catch (Exception failure) when (failure is JsonException or TimeoutException || TabStorage.IsOfBrowser(failure))
         {
             return null;
         }
     }
-
-    private static bool IsOfBrowser(Exception failure) => failure is JSException or JSDisconnectedException or OperationCanceledException;
 
     private async Task CallAsync(string function, params object[] arguments)
     {
@@ -52,7 +56,7 @@ internal sealed class TabStudy(IJSRuntime browser)
         {
             await browser.InvokeVoidAsync($"dashboard.study.{function}", arguments);
         }
-        catch (Exception failure) when (IsOfBrowser(failure))
+        catch (Exception failure) when (TabStorage.IsOfBrowser(failure))
         {
             // The tab has gone, or its storage is full or forbidden. The study itself does not need it.
         }

@@ -21,6 +21,7 @@ public static class ClusterTexts
     public const string Keys = "Keys";
     public const string KeyWrite = "Send a write, which the leader appends to its log";
     public const string KeyReplication = "Append three entries and pause time, so that you can watch them replicate slowly";
+    internal const string KeyThreeWrites = "Append three entries";
     public const string KeyCrash = "Crash the selected node, or the leader";
     public const string KeyRestart = "Restart the selected node, or the leader";
     public const string KeyTimeOut = "Make the selected node, or the next follower, time out and start an election";
@@ -64,8 +65,6 @@ public static class ClusterTexts
     public static string Votes(int votes, int voters) => $"{votes} of {voters}";
 
     public static string Term(long term) => $"term {term}";
-
-    public static string NotWritten(ProposalOutcome outcome) => $"the outcome of the write was {outcome}";
 
     /// <summary>In a split network it describes both sides, because a leader on the smaller one decides nothing.</summary>
     public static string Hint(GroupSample sample, bool isSlow) => Hint(sample, isSlow, isInviting: true);

@@ -17,7 +17,6 @@ public static class CommonTexts
     public const string Theme = "Switch between light and dark";
     public const string Help = "Keys and help";
     public const string Refused = "Not done";
-    public const string NoAnswer = "The request timed out. It may still take effect once there is a leader and time is running.";
     public const string Unavailable = "Not available here";
     public const string NoGroup = "Nothing to show yet";
     public const string OtherGroups = "Available groups:";
@@ -31,7 +30,6 @@ public static class CommonTexts
     public const string Speed = "Speed of time";
     public const string ConnectionLost = "The connection to the host was lost. Trying again...";
     public const string PageFailed = "This page has failed.";
-    public const string ConnectionFailed = "The host is not responding. Is it still running?";
     public const string Reload = "Reload";
     public const string Close = "Close";
     public const string KeysIntro = "Click a node, a link or a message to see what you can do with it. Keyboard shortcuts:";
@@ -59,12 +57,17 @@ public static class CommonTexts
 
     public static string Variant(string name) => $"Variant: {name}";
 
+    internal static string WrongAddress(WrongValue value) => $"In this address, {value.Message}{(value.Message is [.., '?'] ? "" : ".")}";
+
+    internal static string Without(WrongValue value) => $"Open it without '{value.Name}'";
+
     internal static string WatchScenario(string run) => $"Watch the scenario {run}";
 }
 
 public static partial class Words
 {
     private const int ShortChars = 60;
+    private const int TooltipChars = 1_000;
 
     /// <summary>A moment in virtual time, or the time of day in real time.</summary>
     public static string Seconds(TimeSpan time) => time.TotalDays > 365
@@ -75,6 +78,9 @@ public static partial class Words
     public static string Entries(string text) => Positions().Replace(text, "${index} of term ${term}");
 
     public static string Short(string text) => Excerpt.Of(text, ShortChars, "…");
+
+    /// <summary>The tooltip of a text that is shown <see cref="Short"/>; null if that is all of it.</summary>
+    internal static string? Whole(string? text) => text?.Length > ShortChars ? Excerpt.Of(text, TooltipChars, "…") : null;
 
     /// <summary>Names, as <c>n1, n3 and n5</c>.</summary>
     public static string List(IEnumerable<NodeId> nodes) => Prose.List(nodes.Select(static node => node.ToString()));

@@ -6,7 +6,8 @@ public static class ComparisonTexts
     public const string Title = "Compare";
     public const string Heading = "Two runs side by side";
     public const string Hint =
-        "Replay the same commands at the same times, with different options or a different seed. The first difference is highlighted.";
+        "Run it again with different options or a different seed. The run of this world gets the same commands at the same times. "
+        + "A scenario gets the same steps, which may wait for different times. The first difference is highlighted.";
     public const string Run = "Run";
     public const string ThisRun = "The run of this world";
     public const string Seed = "Other seed";
@@ -35,15 +36,24 @@ public static class ComparisonTexts
         .. variant.Options.Select(static option => $"{option.Key} {option.Value}"),
     ]);
 
-    /// <summary>The figures of a run, each with its name.</summary>
-    public static IReadOnlyList<(string Name, string Value)> Figures(RunFigures figures) =>
-    [
-        ("elections", $"{figures.Elections:#,0}"),
-        ("leaders", $"{figures.Leaders:#,0}"),
-        ("longest pause between commits", figures.LongestPause is { } pause ? $"{pause.TotalMilliseconds:#,0} ms" : "none"),
-        ("entries committed", $"{figures.Committed:#,0}"),
-        ("messages", $"{figures.Messages:#,0}"),
-    ];
+    /// <summary>The figures of a run, each with its name. Totals come with their rates, because two runs may differ in length.</summary>
+    public static IReadOnlyList<(string Name, string Value)> Figures(ComparedRun run)
+    {
+        RunFigures figures = RunFigures.Of(run.Steps);
+        TimeSpan duration = run.Result?.Duration ?? run.Recording.Time;
+        return
+        [
+            ("duration", Words.Seconds(duration)),
+            ("elections", $"{figures.Elections:#,0}"),
+            ("leaders", $"{figures.Leaders:#,0}"),
+            ("longest pause between commits", figures.LongestPause is { } pause ? $"{pause.TotalMilliseconds:#,0} ms" : "none"),
+            WithRate("entries committed", figures.Committed),
+            WithRate("messages", figures.Messages),
+        ];
+
+        (string, string) WithRate(string name, long total) =>
+            (duration > TimeSpan.Zero ? $"{name}, {total / duration.TotalSeconds:#,0.#}/s" : name, $"{total:#,0}");
+    }
 
     /// <summary>Says when the runs begin to differ.</summary>
     public static string Parting(RunComparison comparison) =>

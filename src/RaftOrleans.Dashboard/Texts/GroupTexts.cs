@@ -32,23 +32,32 @@ public static partial class GroupTexts
         "Changes apply to all nodes while they are running. CheckQuorum makes a leader step down when it is cut off "
         + "from the majority, so turn it off to write on both sides of a split.";
 
+    internal const string Members = "Members";
+    internal const string Variant = "Variant";
     internal const string FaultyOnly = "Only groups with no leader or with an active fault";
 
-    /// <summary>The number of nodes, and how many of them run if not all do.</summary>
-    public static string Running(GroupStatus group) =>
-        group.Nodes.Count(static node => node.Health == NodeHealth.Running) is var running && running < group.Nodes.Count
-            ? $"{running} of {group.Nodes.Count} run"
-            : $"{running}";
+    /// <summary>The number of members, and how many of them run if not all do.</summary>
+    public static string Running(GroupStatus group)
+    {
+        NodeId[] members = [.. GroupMembers.Of(group.Nodes).All];
+        int running = group.Nodes.Count(node => node.Health == NodeHealth.Running && members.Contains(node.Id));
+        return running < members.Length ? $"{running} of {members.Length} run" : $"{running}";
+    }
 
-    /// <summary>Makes the large numbers in the value or range of an option readable: <c>64 MiB</c>, <c>10,000</c>.</summary>
+    /// <summary>Makes the large numbers of an option readable, without rounding: <c>64 MiB</c>, <c>10,000</c>.</summary>
     public static string Amount(string option, string text) => LargeNumber().Replace(text, match =>
     {
         long number = long.Parse(match.Groups["number"].Value);
-        return !option.Contains("Bytes", StringComparison.Ordinal) ? $"{number:#,0}"
-            : number >= 1 << 30 ? $"{number / (double)(1 << 30):#,0.#} GiB"
-            : number >= 1 << 20 ? $"{number / (double)(1 << 20):0.#} MiB"
-            : $"{number / 1024.0:0.#} KiB";
+        return (option.Contains("Bytes", StringComparison.Ordinal), long.TrailingZeroCount(number)) switch
+        {
+            (true, >= 30) => $"{number >> 30} GiB",
+            (true, >= 20) => $"{number >> 20} MiB",
+            (true, >= 10) => $"{number >> 10} KiB",
+            _ => $"{number:#,0}",
+        };
     });
+
+    internal static string Undecided(int most) => $"the quorums of a variant are decided for 1 to {most} voters only";
 
     public static string OptionsOf(string group) => $"Options of {group}";
 

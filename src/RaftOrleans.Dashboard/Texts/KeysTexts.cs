@@ -4,7 +4,7 @@ public static class KeysTexts
 {
     public const string Title = "Data";
     public const string Operations = "Read and write";
-    public const string State = "What every node holds";
+    public const string State = "What every member holds";
     public const string Key = "Key";
     public const string Value = "Value";
     public const string ValueHint = "JSON or text";
@@ -18,7 +18,8 @@ public static class KeysTexts
     public const string Session = "In session";
     public const string NoSession = "none";
     public const string Sequence = "as number";
-    public const string SequenceHint = "A write that reuses a number counts as a retry, so it is applied only once";
+    public const string SequenceHint =
+        "Empty for the next number. A write that reuses a number counts as a retry, so it is applied only once";
     public const string Answers = "Answers";
     public const string NoAnswers = "Answers appear here.";
     public const string Sessions = "Client sessions";
@@ -40,21 +41,12 @@ public static class KeysTexts
     public const string Ask = "Ask";
     public const string Words = "Command or query";
     public const string WordsHint = "This state machine accepts these commands:";
-    public const string Unknown = "no answer, but it may have been applied";
-    public const string NoAnswer = "no answer in time";
     public const string NoWords = "This state machine has no text commands.";
 
     public static string TooLong(int chars) => $"the value has more than {chars:#,0} characters, which is the limit on this page";
 
-    public static string Waits(string why) => $"{why}; until then it waits";
-
-    public static string Refused(ProposalOutcome outcome) => outcome switch
-    {
-        ProposalOutcome.Busy => "the leader is busy",
-        ProposalOutcome.SessionExpired => "its session has expired",
-        ProposalOutcome.NotLeader => "there was no leader in time",
-        _ => "it was not applied",
-    };
+    internal static string Retry(long number, string answer) =>
+        $"this is a retry, because number {number} was sent before; the first write with that number counts: {answer}";
 
     public static string Name(OperationFunction function) => function switch
     {

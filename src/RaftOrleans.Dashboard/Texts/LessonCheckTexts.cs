@@ -20,6 +20,16 @@ internal static class LessonCheckTexts
         return entry.Verdict is null ? Prose.Sentence(entry.Report?.Deed ?? entry.What) : Found(action, found);
     }
 
+    /// <summary>The verdict of the Scenarios page, and the steps that a stopped run has not reached.</summary>
+    public static string Verdict(Scenario scenario, ScenarioResult result)
+    {
+        TimelineEntry[] done = [.. result.Timeline.Where(static entry => entry.Place != TimelineEntry.SafetyPlace)];
+        int left = scenario.Steps.Count + scenario.Expectations.Count - done.Length;
+        return result.Stopped is null || left == 0
+            ? $"{ScenarioTexts.Verdict(result)}."
+            : $"{ScenarioTexts.Verdict(result)}. It stopped in line {done[^1].Line}, so {Plural.Of(left, "later step")} never ran.";
+    }
+
     private static string Of(ScenarioAction action, StepOutcome outcome) => outcome switch
     {
         StepOutcome.Written(var index) => $"The client is told that its write was applied as entry {index}.",

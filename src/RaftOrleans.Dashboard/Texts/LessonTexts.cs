@@ -199,6 +199,15 @@ public static class LessonTexts
     }
 
     /// <summary>An operation of a history that no order explains.</summary>
+    internal static string Called(Operation operation) => $"Client {operation.Client} asks to " + operation.Function switch
+    {
+        OperationFunction.Read => $"read {operation.Key}.",
+        OperationFunction.Append => $"append {operation.Value} to {operation.Key}.",
+        OperationFunction.Cas => $"change {operation.Key} from {operation.From ?? "absent"} to {operation.Value}.",
+        OperationFunction.Delete => $"delete {operation.Key}.",
+        _ => $"set {operation.Key} to {operation.Value}.",
+    };
+
     public static string Conflicting(Operation operation) => operation switch
     {
         { Function: OperationFunction.Read } =>

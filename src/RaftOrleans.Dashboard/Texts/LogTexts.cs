@@ -3,7 +3,6 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>Words of the page that shows the logs.</summary>
 public static class LogTexts
 {
-    private const int LongestKey = 4;
     private const int LongestWord = 6;
 
     public const string Title = "Logs";
@@ -49,9 +48,9 @@ public static class LogTexts
 
     public static string Next(NodeId leader, NodeId node, long index) => $"{leader} will send {node} entry {index} next";
 
-    /// <summary>A command for a cell with room for some ten characters, as <c>x = 1</c>: the value matters more than the whole key.</summary>
+    /// <summary>A command in few characters, such as <c>x = 1</c>.</summary>
     public static string Brief(LogLine line) => line.ReadWrite() is { IsSet: true, Key: { } key, Value: var value }
-        ? $"{(key.Length > LongestKey ? Excerpt.Of(key, LongestKey - 1, "…") : key)} = {value.Trim('"')}"
+        ? $"{key} = {value.Trim('"')}"
         : line.Command;
 
     /// <summary>The value of a write, such as <c>tea</c> for <c>SET choice "tea"</c>; other commands as they are.</summary>
@@ -107,8 +106,10 @@ public static class LogTexts
 
     public static string Term(long term, TimeSpan time) => $"Term {term}, appended by its leader at {Words.Seconds(time)}";
 
-    public static string Stored(IReadOnlyList<NodeId> nodes, int all) =>
-        nodes.Count == 0 ? "Stored on no node" : $"Stored on {Names(nodes)}: {nodes.Count} of {all}";
+    /// <summary>Only the copies of members count for a commit.</summary>
+    public static string Stored(IReadOnlyList<NodeId> nodes, Membership members) => nodes.Count == 0
+        ? "Stored on no node"
+        : $"Stored on {Names(nodes)}: {nodes.Count(members.Contains)} of {Plural.Of(members.All.Count(), "member")}";
 
     internal static string InMemory(IReadOnlyList<NodeId> nodes) => $"Only in the memory of {Names(nodes)}";
 

@@ -30,6 +30,15 @@ public static class RunTexts
     internal static string TooLong(int line, int maxEvents) =>
         $"in line {line}, the run passes the {maxEvents:N0} events that a lesson may have; shorten its waits or its workload, or run it with raft scenario run";
 
+    internal static string NoStop(string stop, Lesson? lesson) => lesson is null
+        ? $"stop is '{stop}', but only a lesson has stops"
+        : $"stop is '{stop}'; it must be {string.Concat(lesson.Stops.Select(static one => $"{one.Name}, "))}"
+            + $"{LessonAddress.Beginning}, or a step from 1 to {lesson.Moments.Count}";
+
+    internal static string NoPoint(RunPoint wanted, RunPoint found) =>
+        $"events is {wanted.Events} and commands is {wanted.Commands}, but at that time the run has {found.Events} and {found.Commands}; "
+        + "remove both to open the time alone";
+
     public static string Copy(long seed) => $"A saved run of seed {seed}";
 
     public static string TooFar(TimeSpan end, TimeSpan beyond) => $"the run ends at {end.TotalSeconds:0.###} s, and a link shows at most {beyond.TotalMinutes:0} minutes more";
@@ -40,6 +49,5 @@ public static class RunTexts
 /// <summary>Words about files that were made on pages.</summary>
 public static class FileTexts
 {
-    public const string Gone =
-        "this file is not kept any more, because only recent files are kept, and only until the program exits; create it again on its page";
+    public const string Gone = "this file is not kept any more, because no open page offers it; create it again on its page";
 }

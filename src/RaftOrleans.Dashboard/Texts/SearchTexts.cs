@@ -31,13 +31,17 @@ public static class SearchTexts
     public const string Runs = "Runs";
     public const string Seconds = "Seconds";
     public const string NoLimit = "no limit";
+    internal const string Nodes = "Nodes";
+    internal const string NodesHint = "Only groups of these sizes, such as 3,5";
+    internal const string Drawn = "drawn";
+    internal const string StopIt = "Stop it";
+    internal const string OfOtherVersion = "the last search of this tab cannot be shown, because another version has saved it";
     public const string Faults = "Faults";
     public const string Beyond = "beyond Raft's model";
     public const string DrawnToo = "plus the faults drawn from each seed";
     public const string Start = "Search";
     public const string Find = "Find it";
     public const string Enough = "Small enough";
-    public const string EnoughHint = "Shows the smallest run found so far";
     public const string CommandHint = "The equivalent terminal command";
     public const string Searching = "Searching";
     public const string Failed = "The search has failed";
@@ -63,27 +67,11 @@ public static class SearchTexts
     public static string Shrinking(int runs, SearchPlan plan) =>
         $"Shrinking, {Plural.Of(runs, "run")} so far: {Count(plan.Nodes, "node")}, {Count(plan.Schedule?.Count ?? 0, "scheduled fault")}";
 
-    public static string Nothing(SearchPlay play) => play switch
-    {
-        { Options.Broken: not null, IsStopped: true } => "Stopped before the bug was found",
-        { Options.Broken: not null } => "Not found in these runs",
-        { IsStopped: true } => "Stopped with no violations so far",
-        _ => "No property was violated",
-    };
+    internal static string Stopped(bool isForBug) => isForBug ? "Stopped before the bug was found" : "Stopped with no violations so far";
+
+    internal static string StillRuns(string? bug) => $"The search {(bug is null ? "of the real node" : $"for '{bug}'")} is still running";
 
     public static string GoOnFrom(long seed) => $"Continue from seed {seed}";
-
-    public static string Facts(SwarmProgress progress)
-    {
-        double seconds = Math.Max(progress.Elapsed.TotalSeconds, 1e-3);
-        return $"{Plural.Grouped(progress.Runs, "run")}, {progress.Runs / seconds:N0} per second; "
-            + $"{progress.Simulated.TotalSeconds:N0} s simulated, "
-            + $"{progress.Simulated.TotalSeconds / seconds:N0} times real time; {Plural.Grouped(progress.Deliveries, "message")}";
-    }
-
-    public static string Totals(SwarmReport report) =>
-        $"; {Plural.Grouped(report.Committed, "entry")} committed; event hash {FailingRun.HashText(report.EventHash)}"
-        + (report.Unjudged > 0 ? $"; {Plural.Of(report.Unjudged, "history")} could not be checked within the limits" : "");
 
     public static string Violated(SearchFinding finding, bool isKnown) =>
         (isKnown ? "The smallest run known: " : $"Seed {finding.Run.Plan.Seed}: ")
@@ -91,14 +79,17 @@ public static class SearchTexts
 
     public static string Size(SearchFinding finding)
     {
-        string[] parts = [Count(finding.Run.Plan.Nodes, "node"), Count(finding.Run.Plan.Clients, "client"), .. finding.Lesson.Faults.DefaultIfEmpty("no fault")];
+        string nodes = Count(finding.Lesson.Nodes.Count, "node");
+        string[] parts = [nodes, Count(finding.Run.Plan.Clients, "client"), .. finding.Lesson.Faults.DefaultIfEmpty("no fault")];
         return $"It takes {string.Join(", ", parts[..^1])} and {parts[^1]}.";
     }
 
     public static string Expected(IReadOnlyList<string> beyond) =>
         $"This is to be expected: {string.Join(", ", beyond)} {(beyond.Count == 1 ? "goes" : "go")} beyond Raft's model.";
 
-    public static string SaveHint(FailingRun run) => $"raft replay {run.FileName}{VariantsOption.For(run.Plan.Options.Variant)} repeats it";
+    public static string SaveHint(FailingRun run) => $"{Replay(run)} repeats it";
+
+    internal static string Replay(FailingRun run) => $"raft replay {run.FileName}{VariantsOption.For(run.Plan.Options.Variant)}";
 
     public static string Earlier(int count) => $"Show {Plural.Of(count, "earlier moment")}";
 

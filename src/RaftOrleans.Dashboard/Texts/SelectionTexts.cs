@@ -110,6 +110,11 @@ public static class SelectionTexts
         ("slow by 100 ms", TimeSpan.FromMilliseconds(100)),
     ];
 
+    internal static string RemoveEarlier(NodeId earlier) => $"Remove {earlier}";
+
+    internal static string StillMember(NodeId earlier) =>
+        $"Before it lost its disk, it was {earlier}. The group still counts {earlier} as a member, although that can never answer again.";
+
     public static string Heading(NodeId from, NodeId to) => $"{from} - {to}";
 
     public static string Way(NodeId from, NodeId to) => $"{from} to {to}";

@@ -29,6 +29,9 @@ public static class SpaceTimeTexts
         ("lost", "lost"),
     ];
 
+    internal static string NotRecorded(TimeSpan begin) =>
+        $"These messages are not known. They are recorded only while a page shows the group, this time since {Words.Seconds(begin)}.";
+
     public static string Shown(int shown, int all) => shown == all
         ? all == 1 ? "1 message" : $"{all:#,0} messages"
         : $"{shown:#,0} of {all:#,0} messages; zoom in to see the others";

@@ -19,5 +19,9 @@ internal static class StudyTexts
 
     public static string Progress(StudyPlay play) => $"{play.Finished} of {Plural.Of(play.Length, "run")}";
 
+    public static string BadRuns(string text) => $"{Runs} is '{text}'; it must be a whole number from 1 to {ScenarioStudy.MaxRuns:N0}.";
+
+    public static string DiscardQuestion(string file) => $"You have edited {file}. Discard your changes?";
+
     public static string BadVary(string text) => $"'{text}' must be a name and its values, for example nodes=3,5,7.";
 }

@@ -8,7 +8,7 @@ public sealed record ActivityReport
 
     public TimeSpan Time { get; init; }
 
-    /// <summary>All properties that can be judged; the last one is linearizability.</summary>
+    /// <summary>All properties that can be judged.</summary>
     public IReadOnlyList<PropertyCheck> Checks { get; init; } = [];
 
     /// <summary>Whether a judge sees all nodes after every step.</summary>
@@ -22,15 +22,13 @@ public sealed record ActivityReport
     /// <summary>Null until a panel asks for them.</summary>
     public StateTable? States { get; init; }
 
+    /// <inheritdoc cref="GroupStatus.Life"/>
+    internal long Life { get; init; }
+
     public PropertyCheck? FirstViolation => Checks.Where(check => check.Violation is not null).MinBy(check => check.Violation!.Time);
 }
 
 /// <summary>Latency of the dashboard's clients between two looks, in milliseconds; null if none was answered.</summary>
 public sealed record LatencyPoint(TimeSpan Time, double PerSecond, double? Median, double? P95, double? P99);
-
-/// <summary>A client session that was opened from the dashboard.</summary>
-/// <param name="Number">Index of the entry that opened it.</param>
-/// <param name="Next">Number of the next write.</param>
-public sealed record KnownSession(long Number, long Next);
 
 public sealed record AnswerLine(int Number, string Asked, OperationOutcome Outcome, string Answer);

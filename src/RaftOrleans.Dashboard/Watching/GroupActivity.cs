@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>
@@ -19,9 +17,9 @@ public sealed class GroupActivity
     private readonly ILab _lab;
     private readonly ILabGroup _group;
     private readonly TimeProvider _time;
-    private readonly SafetyWatch _safety;
-    private readonly StateReader _states;
     private readonly Lock _lock = new();
+    private ActiveLife _life;
+    private long _looks;
     private int _looksLeft;
     private int _stateLooksLeft;
     private bool _isRunning;
@@ -31,19 +29,16 @@ public sealed class GroupActivity
         _lab = lab;
         _group = lab.Group(group);
         _time = time;
-        _safety = new SafetyWatch(_group);
-        _states = new StateReader(lab, _group);
-        Clients = new LiveClients(lab, _group);
+        _life = new ActiveLife(lab, _group);
     }
 
-    public LiveClients Clients { get; }
+    public LiveClients Clients => _life.Clients;
 
-    /// <summary>Open client sessions of the dashboard.</summary>
-    public ImmutableList<KnownSession> Sessions { get; private set; } = [];
-
-    public ActivityReport Latest { get; private set; } = new();
+    public ActivityReport Latest => _life.Report;
 
     public bool IsRunning => _isRunning;
+
+    internal ClientSessions Sessions => _life.Sessions;
 
     /// <summary>Keeps it working. A panel that shows it calls this on every change.</summary>
     public void Want(bool withStates = false)
@@ -60,14 +55,33 @@ public sealed class GroupActivity
         }
     }
 
-    /// <summary>Notes a session and its next number; 0 means that the session is closed.</summary>
-    public void Note(KnownSession session)
+    /// <summary>Judges the group once. Used by one caller at a time.</summary>
+    internal async Task LookAsync(bool withStates)
     {
-        lock (_lock)
+        GroupStatus status = await _group.GetStatusAsync();
+        if (_life.Of is { } known && known != (status.Life, status.Rewinds))
         {
-            ImmutableList<KnownSession> others = Sessions.RemoveAll(known => known.Number == session.Number);
-            Sessions = session.Next == 0 ? others : others.Add(session).Sort(static (a, b) => a.Number.CompareTo(b.Number));
+            // This is another group of the same name, or what was done since its present moment has never happened.
+            Begin(new ActiveLife(_lab, _group));
         }
+
+        ActiveLife life = _life;
+        life.Of = (status.Life, status.Rewinds);
+        IReadOnlyList<PropertyCheck> checks = await life.Safety.LookAsync();
+        ClientHistory clients = await life.Clients.JudgeAsync();
+        life.Report = new ActivityReport
+        {
+            Number = ++_looks,
+            Life = status.Life,
+            Time = status.Time,
+
+            // The world of a search's run knows the verdict on that run's clients.
+            Checks = [.. checks.Append(clients.Check).DistinctBy(static check => check.Property)],
+            IsExact = life.Safety.IsExact,
+            Clients = clients,
+            Latencies = AddLatency(life.Report.Latencies, status.Time, clients.Operations),
+            States = withStates ? await life.States.ReadAsync(status) : life.Report.States,
+        };
     }
 
     private async Task RunAsync()
@@ -78,15 +92,14 @@ public sealed class GroupActivity
         {
             try
             {
-                await LookAsync();
+                await LookAsync(withStates: _stateLooksLeft > 0);
             }
             catch (Exception exception)
             {
                 // The next look tries again: a silo may come back, and a group may be created.
                 if (exception is LabException { Reason: LabFailure.NotFound })
                 {
-                    Forget();
-                    Latest = new ActivityReport();
+                    Begin(new ActiveLife(_lab, _group));
                 }
             }
         }
@@ -102,37 +115,7 @@ public sealed class GroupActivity
         }
     }
 
-    private async Task LookAsync()
-    {
-        GroupStatus status = await _group.GetStatusAsync();
-        ActivityReport before = Latest;
-        if (status.Time < before.Time)
-        {
-            // The world was rewound: what was done since has never happened.
-            Forget();
-            before = new ActivityReport { Number = before.Number };
-        }
-
-        IReadOnlyList<PropertyCheck> checks = await _safety.LookAsync();
-        ClientHistory clients = await Clients.JudgeAsync();
-        Latest = new ActivityReport
-        {
-            Number = before.Number + 1,
-            Time = status.Time,
-            Checks = [.. checks, clients.Check],
-            IsExact = _safety.IsExact,
-            Clients = clients,
-            Latencies = AddLatency(before.Latencies, status.Time, clients.Operations),
-            States = _stateLooksLeft > 0 ? await _states.ReadAsync(status) : before.States,
-        };
-    }
-
-    private void Forget()
-    {
-        _safety.Forget();
-        Clients.Forget();
-        Sessions = [];
-    }
+    private void Begin(ActiveLife next) => Interlocked.Exchange(ref _life, next).Clients.StopLoad();
 
     private static IReadOnlyList<LatencyPoint> AddLatency(IReadOnlyList<LatencyPoint> points, TimeSpan now, IReadOnlyList<Operation> operations)
     {
@@ -151,5 +134,22 @@ public sealed class GroupActivity
         return [.. points.TakeLast(MaxLatencies - 1), point];
 
         double? At(double share) => times.Length == 0 ? null : times[(int)Math.Ceiling(times.Length * share) - 1];
+    }
+
+    /// <summary>All that is known of one group since its last rewind. It is replaced as a whole, so nothing is left over.</summary>
+    private sealed class ActiveLife(ILab lab, ILabGroup group)
+    {
+        /// <summary>Null before the first look.</summary>
+        public (long Life, int Rewinds)? Of { get; set; }
+
+        public SafetyWatch Safety { get; } = new(group);
+
+        public StateReader States { get; } = new(lab, group);
+
+        public LiveClients Clients { get; } = new(lab, group);
+
+        public ClientSessions Sessions { get; } = new();
+
+        public ActivityReport Report { get; set; } = new();
     }
 }

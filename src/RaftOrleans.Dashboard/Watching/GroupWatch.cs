@@ -21,9 +21,6 @@ public sealed class GroupWatch
 
     public const int UnderWayLimit = 100;
 
-    /// <summary>Most events of one sample; of a busier group some are left out.</summary>
-    private const int ReadLimit = 2000;
-
     /// <summary>A message that takes longer was held back by a user.</summary>
     private static readonly TimeSpan HeldBack = TimeSpan.FromSeconds(10);
 
@@ -32,12 +29,8 @@ public sealed class GroupWatch
     private readonly TimeProvider _time;
     private readonly Lock _lock = new();
     private ImmutableList<Action> _listeners = [];
-    private ImmutableList<GroupSample> _history = [];
-    private readonly Queue<LabEvent> _events = new();
-    private readonly GroupStory _story = new();
-    private readonly StoryCommands _written;
     private readonly GroupAbsence _absence;
-    private long _lastEvent;
+    private WatchedLife _life;
     private long _leftAt;
 
     internal GroupWatch(ILab lab, string group, TimeProvider time)
@@ -45,19 +38,22 @@ public sealed class GroupWatch
         _lab = lab;
         _group = lab.Group(group);
         _absence = new GroupAbsence(lab, group);
-        _written = new StoryCommands(_group);
+        _life = new WatchedLife(_group, number: 0);
         _time = time;
     }
 
     /// <summary>Null before the first sample.</summary>
     public GroupSample? Latest => History is [.., var latest] ? latest : null;
 
-    public IReadOnlyList<GroupSample> History => _history;
+    public IReadOnlyList<GroupSample> History => _life.History;
 
     /// <summary>Why the latest sample failed, or null.</summary>
     public string? Problem { get; private set; }
 
     public bool IsRunning { get; private set; }
+
+    /// <summary>Which of the groups with this name it shows; 0 while there is none.</summary>
+    internal long Life => _life.Number;
 
     /// <summary>Whether the latest sample failed because the group does not exist.</summary>
     internal bool IsMissing { get; private set; }
@@ -87,9 +83,9 @@ public sealed class GroupWatch
     private async Task RunAsync()
     {
         await Task.Yield();
-        if (_history.Count > 0 && _time.GetElapsedTime(_leftAt) > Memory)
+        if (_time.GetElapsedTime(_leftAt) > Memory)
         {
-            _history = [];
+            _life.History = [];
         }
 
         using PeriodicTimer timer = new(Period, _time);
@@ -122,7 +118,8 @@ public sealed class GroupWatch
         }
     }
 
-    private async Task LookAsync()
+    /// <summary>Takes one sample. Used by one caller at a time.</summary>
+    internal async Task LookAsync()
     {
         try
         {
@@ -131,35 +128,31 @@ public sealed class GroupWatch
             IWorldClock time = _lab.ClockOf(_group.Name);
             ClockStatus? clock = _lab.Capabilities.VirtualTime || status.IsHeld ? await time.GetStatusAsync() : null;
             IReadOnlyList<PendingStep> pending = clock is null ? [] : await _lab.SteppingOf(_group.Name).GetPendingAsync();
-            bool isNews = await ReadEventsAsync();
-            foreach (LabEvent written in await _written.LookAsync(status))
-            {
-                _story.Add(written);
-                isNews = true;
-            }
-
+            WatchedLife life = status.Life == _life.Number ? _life : new WatchedLife(_group, status.Life);
+            GroupSample? last = life.History.LastOrDefault();
+            bool isNews = await life.ReadAsync(status);
             GroupSample sample = new(
-                (Latest?.Number ?? 0) + 1,
+                (last?.Number ?? 0) + 1,
                 status,
                 network,
                 clock,
-                isNews || Latest is null ? [.. _events] : Latest.Events,
-                isNews || Latest is null ? _story.Past : Latest.Story)
+                isNews || last is null ? [.. life.Events] : last.Events,
+                isNews || last is null ? life.Story.Past : last.Story)
             {
-                Later = clock is null ? [] : _story.Later(clock.Now, clock.End),
+                Later = clock is null ? [] : life.Story.Later(clock.Now, clock.End),
                 Options = await _group.GetOptionsAsync(),
                 UnderWay = UnderWayOf(pending, status.Time),
                 Pending = status.IsHeld ? [.. pending.Take(UnderWayLimit)] : [],
                 Step = clock is { IsPaused: true } ? await StepOfAsync(time) : null,
             };
-            if (sample.Time < Latest?.Time && (clock ?? Latest.Clock) is not null)
+            if (sample.Time < last?.Time && (clock ?? last.Clock) is not null)
             {
                 // The world was rewound, or a held group was ahead of real time.
-                _history = _history.RemoveAll(seen => seen.Time > sample.Time);
+                life.History = life.History.RemoveAll(seen => seen.Time > sample.Time);
             }
 
-            _history = (_history.Count >= HistoryLimit ? _history.RemoveAt(0) : _history).Add(sample);
-            (Problem, IsMissing) = (null, false);
+            life.History = (life.History.Count >= HistoryLimit ? life.History.RemoveAt(0) : life.History).Add(sample);
+            (_life, Problem, IsMissing) = (life, null, false);
             _absence.Note(sample.Time);
         }
         catch (Exception exception)
@@ -168,7 +161,7 @@ public sealed class GroupWatch
             IsMissing = exception is LabException { Reason: LabFailure.NotFound };
             if (IsMissing)
             {
-                Forget();
+                _life = new WatchedLife(_group, number: 0);
                 Problem = await _absence.ExplainAsync(exception.Message);
             }
             else
@@ -189,32 +182,49 @@ public sealed class GroupWatch
             .OrderByDescending(step => step.At - now > HeldBack)
             .Take(UnderWayLimit),
     ];
+}
 
-    private void Forget()
-    {
-        _lastEvent = 0;
-        _events.Clear();
-        _story.Clear();
-        _written.Forget();
-        _history = [];
-    }
+/// <summary>All that a <see cref="GroupWatch"/> remembers of one group. Another group of the same name gets another object.</summary>
+/// <param name="number">The group's <see cref="GroupStatus.Life"/>.</param>
+internal sealed class WatchedLife(ILabGroup group, long number)
+{
+    /// <summary>Most events of one sample; of a busier group some are left out.</summary>
+    private const int ReadLimit = 2000;
 
-    private async Task<bool> ReadEventsAsync()
+    private readonly StoryCommands _written = new(group);
+    private long _lastEvent;
+
+    public long Number => number;
+
+    public ImmutableList<GroupSample> History { get; set; } = [];
+
+    public Queue<LabEvent> Events { get; } = new();
+
+    public GroupStory Story { get; } = new();
+
+    /// <returns>Whether something has happened since the last time.</returns>
+    public async Task<bool> ReadAsync(GroupStatus status)
     {
         long before = _lastEvent;
-        await foreach (LabEvent labEvent in _group.EventsAsync(_lastEvent, follow: false).Take(ReadLimit))
+        await foreach (LabEvent labEvent in group.EventsAsync(_lastEvent, follow: false).Take(ReadLimit))
         {
             _lastEvent = labEvent.Number;
-            _story.Add(labEvent);
-            if (_events.Count >= EventLimit)
+            Story.Add(labEvent);
+            if (Events.Count >= GroupWatch.EventLimit)
             {
-                _events.Dequeue();
+                Events.Dequeue();
             }
 
-            _events.Enqueue(labEvent);
+            Events.Enqueue(labEvent);
         }
 
-        return _lastEvent != before;
+        IReadOnlyList<LabEvent> written = await _written.LookAsync(status);
+        foreach (LabEvent command in written)
+        {
+            Story.Add(command);
+        }
+
+        return _lastEvent != before || written.Count > 0;
     }
 }
 

@@ -29,7 +29,7 @@ public sealed record StateRow(string Name, IReadOnlyList<string?> Values)
     public bool IsDifferent => Values.OfType<string>().Distinct(StringComparer.Ordinal).Skip(1).Any();
 }
 
-/// <summary>Reads the state machine of every node. It asks a node again only when that has applied more.</summary>
+/// <summary>Reads the state machine of every member. It asks a node again only when that has applied more.</summary>
 internal sealed class StateReader(ILab lab, ILabGroup group)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -40,7 +40,10 @@ internal sealed class StateReader(ILab lab, ILabGroup group)
     {
         List<StateColumn> columns = [];
         List<HeldState?> states = [];
-        foreach (NodeStatus node in status.Nodes)
+
+        // A removed node keeps what it had, and that is no difference between copies.
+        Membership members = GroupMembers.Of(status.Nodes);
+        foreach (NodeStatus node in status.Nodes.Where(node => members.Contains(node.Id)))
         {
             HeldState? known = _known.GetValueOrDefault(node.Id);
             if (node.Health == NodeHealth.Running && known?.Applied != node.LastApplied && await AskAsync(node.Id) is { } now)

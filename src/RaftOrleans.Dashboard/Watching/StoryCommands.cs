@@ -24,7 +24,8 @@ internal sealed class StoryCommands(ILabGroup group)
         if (informed.CommitIndex < _committed)
         {
             // The world was rewound.
-            Forget();
+            _leaders.Clear();
+            _committed = null;
         }
 
         if (informed.CommitIndex > _committed
@@ -52,12 +53,6 @@ internal sealed class StoryCommands(ILabGroup group)
         }
 
         return news;
-    }
-
-    public void Forget()
-    {
-        _leaders.Clear();
-        _committed = null;
     }
 
     /// <summary>An event with the command of an entry; null for an entry of no client.</summary>

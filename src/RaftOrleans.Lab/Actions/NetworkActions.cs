@@ -30,6 +30,32 @@ internal static class NetworkActions
         return rest.Length == 0 ? sides : [.. sides, rest];
     }
 
+    /// <summary>Moves a node to another side of the network, in one change. Cuts between other nodes stay.</summary>
+    /// <param name="companion">A node of that side; none for a side of its own.</param>
+    public static async Task MoveAsync(this ILabGroup group, NodeId node, NodeId companion, CancellationToken cancellation = default)
+    {
+        NetworkStatus network = await group.GetNetworkAsync(cancellation);
+        IReadOnlyList<IReadOnlyList<NodeId>> before = FaultsInForce.Sides(await group.GetStatusAsync(cancellation), network);
+        if (before.Any(side => side.Contains(node) && (side.Contains(companion) || (companion.IsNone && side.Count == 1))))
+        {
+            return;
+        }
+
+        List<NodeId>[] sides = [.. before.Select(side => side.Where(other => other != node).ToList()), []];
+        (Array.Find(sides, side => side.Contains(companion)) ?? sides[^1]).Add(node);
+        Dictionary<int, NodeId> others = before.SelectMany(static side => side).Where(other => other != node)
+            .ToDictionary(static other => other.Number);
+
+        // A partition restores all links within a side.
+        IEnumerable<Fault> kept =
+            from link in network.Links
+            where link.Cut != MessageTypes.None && others.ContainsKey(link.From.Number) && others.ContainsKey(link.To.Number)
+            let target = new LinkTarget(others[link.From.Number], others[link.To.Number], OneWay: true, link.Cut)
+            where Array.Exists(sides, side => side.Contains(target.From) && side.Contains(target.To))
+            select new LinkFault.Cut(target);
+        await group.InjectAsync([new NetworkFault.Partition([.. sides.Where(static side => side.Count > 0)]), .. kept], cancellation);
+    }
+
     /// <summary>Every link between two sets of nodes, once.</summary>
     public static IEnumerable<LinkTarget> Between(
         IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to, bool oneWay, MessageTypes messages = MessageTypes.All) => from

@@ -19,7 +19,11 @@ internal static class NodeActions
     /// <summary>Heals the network, restarts crashed nodes and resumes paused ones.</summary>
     public static async Task BringBackAsync(this ILabGroup group, CancellationToken cancellation = default)
     {
-        await group.HealAsync(cancellation);
+        if ((await group.GetNetworkAsync(cancellation)).Links.Count > 0)
+        {
+            await group.HealAsync(cancellation);
+        }
+
         foreach (NodeStatus node in (await group.GetStatusAsync(cancellation)).Nodes)
         {
             switch (node.Health)
@@ -65,7 +69,8 @@ internal static class NodeActions
         await group.StepDownAsync(node.Id, cancellation);
     }
 
-    private static void RequireRunning(NodeStatus node, string action)
+    /// <exception cref="LabException">The node does not run.</exception>
+    public static void RequireRunning(NodeStatus node, string action)
     {
         if (node.Health != NodeHealth.Running)
         {

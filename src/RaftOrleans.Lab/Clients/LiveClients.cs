@@ -10,7 +10,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         "no operations have been recorded yet; use the Data page or switch the load on (the Write button and the C key are not recorded)";
 
     private readonly Lock _lock = new();
-    private ManualHistory _hand = new(lab, group);
+    private readonly ManualHistory _hand = new(lab, group);
     private ClientLoad? _load;
     private JudgedHistory? _before;
     private JudgedHistory? _failed;
@@ -42,18 +42,6 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     /// <summary>Switches the load off; its clients end after the operation they are at.</summary>
     public void StopLoad() => _load?.Stop();
 
-    /// <summary>Forgets what was done, as after the world was taken to an earlier moment. The load ends.</summary>
-    public void Forget()
-    {
-        lock (_lock)
-        {
-            StopLoad();
-            _load = null;
-            _hand = new ManualHistory(lab, group);
-            (_before, _failed, _judgedBefore, _undecided) = (null, null, 0, 0);
-        }
-    }
-
     /// <param name="function">What: anything but a read.</param>
     /// <param name="value">The value as JSON; null for a delete.</param>
     /// <param name="expected">Of a compare-and-set: what the key has to hold, as JSON; null for an absent key.</param>
@@ -71,7 +59,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         await KeyValueOnly.RequireAsync(lab, group, cancellation);
         Operation call = OperationRecorder.Call(
             ByHand, function, key, value is null ? null : CanonicalJson.Canonicalize(value), expected is null ? null : CanonicalJson.Canonicalize(expected));
-        CommandOptions options = new() { Via = via, Within = LabGroupSessions.DefaultWithin, Session = place };
+        CommandOptions options = new() { Via = via, Within = await group.WithinAsync(cancellation), Session = place };
         WriteResult result = await _hand.Recorder.WriteAsync(call, options, cancellation);
         return result switch
         {
@@ -92,11 +80,12 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         {
             await KeyValueOnly.RequireAsync(lab, group, cancellation);
             ReadResult read = await _hand.Recorder.ReadAsync(
-                ByHand, key, rests.Consistency, via, LabGroupSessions.DefaultWithin, cancellation);
+                ByHand, key, rests.Consistency, via, await group.WithinAsync(cancellation), cancellation);
             return new ClientAnswer(read.Answered is null ? OperationOutcome.Fail : OperationOutcome.Ok, $"{read.Words}", read.Json);
         }
 
-        KeyValueRead found = await new KeyValueClient(lab, group).GetAsync(key, rests, via, LabGroupSessions.DefaultWithin, cancellation);
+        TimeSpan within = await group.WithinAsync(cancellation);
+        KeyValueRead found = await new KeyValueClient(lab, group).GetAsync(key, rests, via, within, cancellation);
         return found.IsAnswered
             ? new ClientAnswer(OperationOutcome.Ok, found.Describe(), found.Value)
             : new ClientAnswer(OperationOutcome.Fail, found.Answer.Describe(group.Name, via));
@@ -105,8 +94,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     /// <summary>Judges what has happened so far. Used by one caller at a time.</summary>
     public async Task<ClientHistory> JudgeAsync(CancellationToken cancellation = default)
     {
-        ManualHistory byHand = _hand;
-        JudgedHistory hand = await byHand.JudgeAsync(cancellation);
+        JudgedHistory hand = await _hand.JudgeAsync(cancellation);
         List<JudgedHistory> shown = [hand];
         long judged = _judgedBefore + hand.Judged;
         if (_before is { } before)
@@ -143,29 +131,15 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
             [.. shown.SelectMany(one => one.Operations).OrderBy(operation => operation.Call)],
             [.. shown.SelectMany(one => one.Result.Orders)],
             _failed?.Result.Violation?.Operations ?? [],
-            Check(shown, judged, byHand),
+            Check(shown, judged, _hand),
             IsLoadRunning);
-    }
-
-    private static string Words(Operation operation)
-    {
-        string who = operation.Client == ByHand ? "a user" : $"client {operation.Client}";
-        return operation.Function switch
-        {
-            OperationFunction.Read => $"{who} read {operation.Key} and got {operation.Output ?? "absent"}",
-            OperationFunction.Cas => $"{who} was told that {operation.Key} {(operation.Output == "false" ? "was not" : "was")} {operation.From ?? "absent"}",
-            _ => $"{who} was told that {operation.Key} was written",
-        };
     }
 
     private PropertyCheck Check(List<JudgedHistory> shown, long judged, ManualHistory hand)
     {
         if (_failed?.Result.Violation is { } violation)
         {
-            Operation blocked = violation.Blocked;
-            Violation found = new(
-                SafetyProperty.Linearizability, new TimeSpan(blocked.Return ?? blocked.Call),
-                $"in every order that explains the earlier answers, {violation.Key} is then {violation.EndValue}", Words(blocked));
+            Violation found = HistoryWords.ViolationOf(violation, byHand: ByHand);
             return new PropertyCheck(SafetyProperty.Linearizability, CheckState.Violated, $"at {found.Time.TotalSeconds:0.000} s", found);
         }
 
@@ -176,10 +150,14 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
             ? ""
             : $"; not checked, because other clients write them too: {string.Join(", ", hand.Others)}";
         string full = hand.IsFull ? "; further manual operations are not checked, because there are too many" : "";
+        int recorded = shown.Sum(static one => one.Operations.Count);
+        string nothing = recorded == 0
+            ? NothingDone
+            : $"{Plural.Of(recorded, "operation")} cannot be judged yet, because a key's value is known only after an acknowledged set";
         return new PropertyCheck(
             SafetyProperty.Linearizability,
             judged == 0 || undecided is not null ? CheckState.Unsure : CheckState.Holds,
-            (judged == 0 ? NothingDone : undecided ?? $"one order explains all {judged} operations of these clients")
+            (judged == 0 ? nothing : undecided ?? $"one order explains all {judged} operations of these clients")
                 + others + full);
     }
 }

@@ -9,11 +9,10 @@ internal sealed class LogObserver(Findings findings)
     private readonly SortedDictionary<long, Seen> _committed = [];
     private readonly SortedDictionary<long, Seen> _applied = [];
     private readonly HashSet<NodeId> _nodes = [];
+    private readonly HashSet<long> _judgedTerms = [];
     private long _compared;
     private long _comparedCommitted;
     private long _comparedApplied;
-    private int _judgedLeaders;
-    private long _lastJudgedTerm;
     private long _skipped;
 
     public void Skip(long entries) => _skipped += entries;
@@ -58,8 +57,8 @@ internal sealed class LogObserver(Findings findings)
         yield return findings.Check(SafetyProperty.LogMatching, Compared(_compared, "entry"), few ?? Nothing(_compared));
         yield return findings.Check(
             SafetyProperty.LeaderCompleteness,
-            $"{Plural.Of(_judgedLeaders, "leader")} had all previously committed entries",
-            skipped ?? (_judgedLeaders == 0 ? "the leader has not changed since this check began" : null));
+            $"{Plural.Of(_judgedTerms.Count, "leader")} had all previously committed entries",
+            skipped ?? (_judgedTerms.Count == 0 ? "the leader has not changed since this check began" : null));
         yield return findings.Check(
             SafetyProperty.StateMachineSafety, Compared(_comparedApplied, "applied entry"), few ?? Nothing(_comparedApplied));
         yield return findings.Check(
@@ -72,6 +71,16 @@ internal sealed class LogObserver(Findings findings)
         $"{Plural.Of(count, what)} {(count == 1 ? "was" : "were")} compared with the other logs";
 
     private static string? Nothing(long compared) => compared == 0 ? "no entry was seen in two logs yet" : null;
+
+    /// <summary>Each look reads the latest entries again, but an entry counts once.</summary>
+    private static void Count(Seen known, Seen seen, ref long compared)
+    {
+        if (known.Node != seen.Node && !known.IsCounted)
+        {
+            known.IsCounted = true;
+            compared++;
+        }
+    }
 
     private static void Forget<TKey>(SortedDictionary<TKey, Seen> seen)
         where TKey : notnull
@@ -86,11 +95,11 @@ internal sealed class LogObserver(Findings findings)
     {
         if (!_entries.TryGetValue((seen.Line.Index, seen.Line.Term), out Seen? known))
         {
-            _entries.Add((seen.Line.Index, seen.Line.Term), seen);
+            _entries.Add((seen.Line.Index, seen.Line.Term), seen with { });
             return;
         }
 
-        _compared += known.Node == seen.Node ? 0 : 1;
+        Count(known, seen, ref _compared);
         bool isAfterSame = known.PreviousTerm is null || seen.PreviousTerm is null || known.PreviousTerm == seen.PreviousTerm;
         if (!known.IsSame(seen) || !isAfterSame)
         {
@@ -98,7 +107,7 @@ internal sealed class LogObserver(Findings findings)
         }
         else if (known.PreviousTerm is null && seen.PreviousTerm is not null)
         {
-            _entries[(seen.Line.Index, seen.Line.Term)] = seen;
+            _entries[(seen.Line.Index, seen.Line.Term)] = seen with { IsCounted = known.IsCounted };
         }
     }
 
@@ -106,18 +115,18 @@ internal sealed class LogObserver(Findings findings)
     {
         if (!all.TryGetValue(seen.Line.Index, out Seen? known))
         {
-            all.Add(seen.Line.Index, seen);
+            all.Add(seen.Line.Index, seen with { });
             return;
         }
 
-        compared += known.Node == seen.Node ? 0 : 1;
+        Count(known, seen, ref compared);
         if (!known.IsSame(seen) || known.Line.Term != seen.Line.Term)
         {
             findings.Report(property, time, $"{known.Node} {does} {known}", $"{seen.Node} {does} {seen}");
         }
         else if (seen.TermAtMost < known.TermAtMost)
         {
-            all[seen.Line.Index] = seen;
+            all[seen.Line.Index] = seen with { IsCounted = known.IsCounted };
         }
     }
 
@@ -146,10 +155,9 @@ internal sealed class LogObserver(Findings findings)
             }
         }
 
-        if (hasJudged && sight.LedTerm != _lastJudgedTerm)
+        if (hasJudged)
         {
-            _lastJudgedTerm = sight.LedTerm;
-            _judgedLeaders++;
+            _judgedTerms.Add(sight.LedTerm);
         }
     }
 
@@ -157,6 +165,9 @@ internal sealed class LogObserver(Findings findings)
     /// <param name="TermAtMost">The node was in this term or an earlier one.</param>
     private sealed record Seen(NodeId Node, LogLine Line, long? PreviousTerm, long TermAtMost)
     {
+        /// <summary>Each table has its own copy, because it counts for itself.</summary>
+        public bool IsCounted { get; set; }
+
         public bool IsSame(Seen other) => Line.Kind == other.Line.Kind && Line.Command == other.Line.Command;
 
         public override string ToString() =>

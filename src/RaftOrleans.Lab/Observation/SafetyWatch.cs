@@ -34,10 +34,7 @@ public sealed class SafetyWatch(ILabGroup group)
     /// <summary>Whether a judge that sees everything was asked at the last look.</summary>
     public bool IsExact { get; private set; }
 
-    /// <summary>Forgets all it has seen, and begins anew.</summary>
-    public void Forget() => _hasBegun = false;
-
-    /// <returns>Every property that can be judged in this world, in the order of the paper's figure 3.</returns>
+    /// <returns>The properties that this world can judge, in the order of the paper's figure 3; then other violated ones.</returns>
     /// <exception cref="LabException">The group cannot be looked at.</exception>
     public async Task<IReadOnlyList<PropertyCheck>> LookAsync(CancellationToken cancellation = default)
     {
@@ -45,7 +42,8 @@ public sealed class SafetyWatch(ILabGroup group)
         {
             IReadOnlyList<Violation> violations = await group.GetViolationsAsync(cancellation);
             IsExact = true;
-            return [.. Judged.Select(property => Exact(property, violations.FirstOrDefault(violation => violation.Property == property)))];
+            IEnumerable<SafetyProperty> shown = Judged.Union(violations.Select(static violation => violation.Property));
+            return [.. shown.Select(property => Exact(property, violations.FirstOrDefault(violation => violation.Property == property)))];
         }
         catch (LabException exception) when (exception.Reason == LabFailure.Unsupported)
         {

@@ -5,12 +5,13 @@ namespace RaftOrleans.Lab;
 /// <summary>Runs a simulated world so that virtual time follows the wall clock times a speed, or stands still.</summary>
 internal abstract class PacedWorld : IWorldTurn
 {
-    /// <summary>How long a caller waits for virtual time that does not pass.</summary>
+    /// <summary>How long a caller that cannot cancel waits for virtual time that does not pass.</summary>
     private static readonly TimeSpan StillPatience = TimeSpan.FromSeconds(20);
 
     private readonly CancellationTokenSource _end = new();
     private World _world;
     private TimeSpan _virtualAnchor;
+    private TimeSpan _stop = TimeSpan.MaxValue;
     private long _wallAnchor = Stopwatch.GetTimestamp();
 
     private protected PacedWorld(World world) => (_world, Ended) = (world, _end.Token);
@@ -26,7 +27,7 @@ internal abstract class PacedWorld : IWorldTurn
 
     public void SetPaused(bool isPaused)
     {
-        IsPaused = isPaused;
+        (IsPaused, _stop) = (isPaused, TimeSpan.MaxValue);
         _world.Journal?.Begin();
         Anchor();
     }
@@ -35,6 +36,14 @@ internal abstract class PacedWorld : IWorldTurn
     {
         Speed = speed;
         Anchor();
+    }
+
+    /// <summary>Lets time run, and stops it at a moment. Only in a turn.</summary>
+    public void RunUntil(TimeSpan time, double speed)
+    {
+        Speed = speed;
+        SetPaused(false);
+        _stop = time;
     }
 
     /// <summary>Goes on with another world, at the time that this has. Only in a turn.</summary>
@@ -52,6 +61,12 @@ internal abstract class PacedWorld : IWorldTurn
 
     public async Task<T> WaitAsync<T>(Task<T> waited, TimeSpan within, CancellationToken cancellation)
     {
+        if (cancellation.CanBeCanceled)
+        {
+            // The caller knows how long it wants to wait: a page waits until its user steps on.
+            return await waited.WaitAsync(cancellation);
+        }
+
         (double speed, TimeSpan began) = await InvokeAsync(() => (IsPaused ? 1 : Speed, _world.Now));
         TimeSpan wall = TimeSpan.FromSeconds(Math.Min(within.TotalSeconds / speed, 3600)) + StillPatience;
         while (true)
@@ -118,6 +133,13 @@ internal abstract class PacedWorld : IWorldTurn
                 return Timeout.Infinite;
             }
 
+            if (next > due && due >= _stop)
+            {
+                _world.AdvanceTo(due);
+                SetPaused(true);
+                return Timeout.Infinite;
+            }
+
             if (next > due)
             {
                 double milliseconds = (next - due).TotalMilliseconds / Speed;
@@ -157,7 +179,7 @@ internal abstract class PacedWorld : IWorldTurn
             due = _world.Now;
         }
 
-        return due;
+        return due < _stop ? due : _stop;
     }
 
     private void Anchor()

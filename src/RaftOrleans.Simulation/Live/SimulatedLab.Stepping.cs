@@ -14,6 +14,9 @@ public sealed partial class SimulatedLab
     /// <summary>Whether it continues a saved run, whose commands are in no journal.</summary>
     internal bool IsOpened { get; private set; }
 
+    /// <inheritdoc cref="GroupStatus.Rewinds"/>
+    internal int Rewinds { get; private set; }
+
     /// <summary>The world just now. Only in a turn.</summary>
     internal World World => _world;
 
@@ -35,8 +38,16 @@ public sealed partial class SimulatedLab
         OpenAsync(recording, time, machines ?? new StateMachineRegistry(), CancellationToken.None);
 
     /// <inheritdoc cref="OpenAsync(RunRecording, TimeSpan?, StateMachineRegistry?)"/>
-    internal static async Task<SimulatedLab> OpenAsync(
-        RunRecording recording, TimeSpan? time, StateMachineRegistry machines, CancellationToken cancellation)
+    internal static Task<SimulatedLab> OpenAsync(
+        RunRecording recording, TimeSpan? time, StateMachineRegistry machines, CancellationToken cancellation) => OpenAsync(
+        recording, (lab, paced, breaks) => lab.RunAgainAsync(recording, time ?? recording.Time, paced, breaks), machines, cancellation);
+
+    /// <param name="go">Takes the new world to its moment.</param>
+    private static async Task<SimulatedLab> OpenAsync(
+        RunRecording recording,
+        Func<SimulatedLab, PacedWorld, Breaks, ValueTask> go,
+        StateMachineRegistry machines,
+        CancellationToken cancellation)
     {
         string hash = FailingRun.HashText((await recording.RepeatAsync(machines, null, Breaks.ForThisProgram(cancellation))).Log.Hash);
         if (recording.Search is null && hash != recording.EventHash)
@@ -62,7 +73,7 @@ public sealed partial class SimulatedLab
         {
             // No reader has seen yet how it began, so it is reported again.
             lab._feeds.Clear();
-            return lab.RunAgainAsync(recording, time ?? recording.Time, paced, breaks);
+            return go(lab, paced, breaks);
         });
         try
         {
@@ -148,6 +159,7 @@ public sealed partial class SimulatedLab
         }
 
         _known = run;
+        Rewinds++;
         KeepJournal();
         paced.GoOnWith(_world);
         NoteTime();

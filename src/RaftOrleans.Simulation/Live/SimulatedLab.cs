@@ -16,6 +16,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
     private readonly SimulatedMetrics _metrics = new();
     private bool _isRecordingFull;
     private int _lastOutside;
+    private long _lastLife;
     private long _now;
 
     private SimulatedLab(SimulatedLabOptions options, Func<World, IWorldTurn> turn)
@@ -366,13 +367,14 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
     internal ClockStatus ClockStatus(PacedWorld paced) => new(_world.Now, paced.IsPaused, paced.Speed, _world.Events, _options.Seed)
     {
         End = _known is { } known && known.Time > _world.Now ? known.Time : _world.Now,
+        Commands = _recorded.Count,
     };
 
     private void NoteTime() => Volatile.Write(ref _now, _world.Now.Ticks);
 
     private void Observe(SimulatedGroup group)
     {
-        EventFeed feed = new(group.Settings.Name);
+        EventFeed feed = new(group.Settings.Name) { Life = ++_lastLife };
         _feeds[group.Settings.Name] = feed;
         Listen(group, feed);
         group.Steps = SinkOf(group.Settings.Name);

@@ -43,6 +43,8 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
             StateMachine = lab.MachineOf(name),
             NumberedNodes = lab.HasNumberedNodes(name),
             Variant = group.Settings.Options.Variant,
+            Life = lab.FeedOf(name).Life,
+            Rewinds = lab.Rewinds,
         };
 
     private NodeStatus StatusOf(SimulatedNode node, LatestMessages? messages) =>
@@ -51,7 +53,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
     public Task<string> GetStateMachineAsync(CancellationToken cancellation = default) => InTurnAsync(_ => lab.MachineOf(name));
 
     public Task<IReadOnlyList<Violation>> GetViolationsAsync(CancellationToken cancellation = default) =>
-        InTurnAsync<IReadOnlyList<Violation>>(static group => [.. group.Violations]);
+        InTurnAsync(lab.ViolationsOf);
 
     public Task<ProposalAnswer> ProposeAsync(
         ReadOnlyMemory<byte> command, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default)

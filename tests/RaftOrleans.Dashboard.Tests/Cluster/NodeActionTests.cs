@@ -64,7 +64,6 @@ public sealed class NodeActionTests : DashboardTest
         await Host.GroupAsync("it to vote", status => Membership(status) is { } members && members.IsVoter(added));
         await Assertions.Expect(Node(added)).ToHaveAttributeAsync("aria-pressed", "true");
 
-        await Page.Locator(".selection summary").ClickAsync();
         await ClickAsync("Remove");
         await ClickAsync("Yes");
         await Host.GroupAsync("it to be no member", status => Membership(status) is { } members && !members.Contains(added));

@@ -67,8 +67,9 @@ public sealed class KeysPageTests : DashboardTest
         await Form.GetByLabel("In session").SelectOptionAsync($"{session}");
         await AskAsync("Append", "was applied", ("Value", "1"));
         await AskAsync("Append", "was applied", ("as number", "1"), ("Value", "1"));
+        await Assertions.Expect(Answers.First).ToContainTextAsync("this is a retry");
         Assert.Equal("[1]", await HeldAsync());
-        await AskAsync("Append", "was applied", ("as number", "2"), ("Value", "1"));
+        await AskAsync("Append", "was applied", ("Value", "1"));
         Assert.Equal("[1,1]", await HeldAsync());
 
         await ClickAsync($"Close {session}");

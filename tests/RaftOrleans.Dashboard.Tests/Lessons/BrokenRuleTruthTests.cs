@@ -38,7 +38,8 @@ public sealed class BrokenRuleTruthTests
         {
             TraceFacts facts = new(run.Trace, from, moment.StepCount);
             Assert.All(moment.Lines.Where(static line => line.Holds is null), line => Assert.True(
-                LessonRules.IsTrue(line.Words, facts) || IsAnswer(line.Words, moment.Time), $"{moment.Time.TotalSeconds} s: {line.Words}"));
+                LessonRules.IsTrue(line.Words, facts) || IsOfClient(line.Words, moment.Time),
+                $"{moment.Time.TotalSeconds} s: {line.Words}"));
             from = moment.StepCount;
         }
 
@@ -46,8 +47,9 @@ public sealed class BrokenRuleTruthTests
         Assert.Contains(Triggers.GetValueOrDefault(number, " is violated: "), all, StringComparison.Ordinal);
         Assert.DoesNotMatch("probably|all faults were healed|uses it at once", all);
 
-        bool IsAnswer(string words, TimeSpan time) => run.Result.History.Any(operation =>
-            (operation.Return ?? operation.Call) == time.Ticks && words == LessonTexts.Conflicting(operation));
+        bool IsOfClient(string words, TimeSpan time) => run.Result.History.Any(operation =>
+            ((operation.Return ?? operation.Call) == time.Ticks && words == LessonTexts.Conflicting(operation))
+            || (operation.Call == time.Ticks && words == LessonTexts.Called(operation)));
     }
 
     [Theory]

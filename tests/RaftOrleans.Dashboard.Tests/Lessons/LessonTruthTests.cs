@@ -72,7 +72,13 @@ public sealed class LessonTruthTests
         foreach ((TimelineEntry entry, LessonMoment moment) in entries.Zip(said))
         {
             Assert.Single(moment.Sayings);
-            Assert.True(entry.Begun!.Value.Events == moment.Point!.Value.Events || entry.Place.StartsWith("expectation", StringComparison.Ordinal), entry.Say);
+
+            // A step that only waits may begin when the last message of a crashed node has arrived.
+            bool isAfterLastMessage = entry is { Question: not null, Verdict: not null }
+                && result.Trace.Zip(result.Points).Where(one => one.Second == moment.Point && one.First.Event == TraceEvents.Recv)
+                    .Any(one => result.Trace.Any(step => step.Event == TraceEvents.Crash && step.Node == one.First.Message!.From));
+            bool isAtBegin = entry.Begun!.Value.Events == moment.Point!.Value.Events;
+            Assert.True(isAtBegin || isAfterLastMessage || entry.Place.StartsWith("expectation", StringComparison.Ordinal), entry.Say);
         }
     }
 

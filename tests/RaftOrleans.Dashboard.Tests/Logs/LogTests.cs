@@ -16,7 +16,7 @@ public sealed class LogTests : DashboardTest
         await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
         Assert.Equal(ProposalOutcome.Applied, (await Group.ProposeAsync(KeyValueCommand.Set("colour", "\"blue\""), within: TimeSpan.FromMinutes(1))).Outcome);
         await VisitAsync("?view=logs");
-        ILocator entry = Page.Locator(".entry[data-node='n1']", new() { HasText = "col… = blue" });
+        ILocator entry = Page.Locator(".entry[data-node='n1']", new() { HasText = "colour = blue" });
         int index = int.Parse((await entry.GetAttributeAsync("data-index"))!, CultureInfo.InvariantCulture);
         await entry.ClickAsync();
         await Assertions.Expect(Story).ToContainTextAsync($"Entry {index}");
@@ -64,7 +64,7 @@ public sealed class LogTests : DashboardTest
     [BrowserFact]
     public async Task Logs_that_are_wider_than_a_browser_can_draw_are_scrolled_entry_by_entry()
     {
-        // Drawn as wide as it is, each of these logs would take 23 million pixels.
+        // Drawn as wide as it is, each of these logs would take over 23 million pixels.
         const int count = 250_000;
         IReadOnlyList<long> terms = [.. Enumerable.Repeat(1L, count)];
         await Host.Lab.Clock.PauseAsync();
@@ -82,10 +82,10 @@ public sealed class LogTests : DashboardTest
         await ClickAsync("First entry");
         await Assertions.Expect(Entry("n1", 1)).ToBeVisibleAsync();
         await scroller.HoverAsync();
+        float column = (await Page.Locator(".log-grid thead th").Nth(1).BoundingBoxAsync())!.Width;
         for (int first = 2; first <= 6; first++)
         {
-            // As wide as a column.
-            await Page.Mouse.WheelAsync(92, 0);
+            await Page.Mouse.WheelAsync(column, 0);
             await Assertions.Expect(Page.Locator(".entry[data-node='n1']").First).ToHaveAttributeAsync("data-index", $"{first}");
         }
     }

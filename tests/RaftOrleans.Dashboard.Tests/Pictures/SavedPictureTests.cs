@@ -14,10 +14,26 @@ public sealed class SavedPictureTests : DashboardTest
         await Page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
         await OpenAsync();
         XElement picture = await SaveAsync("Save as SVG", 0);
-        XElement[] names = [.. picture.Descendants(Svg + "text").Where(static text => text.Value is "n1" or "n2" or "n3")];
+        XElement ring = picture.Descendants(Svg + "svg").First();
+        XElement[] names = [.. ring.Descendants(Svg + "text").Where(static text => text.Value is "n1" or "n2" or "n3")];
         Assert.Equal(3, names.Length);
         Assert.Equal(["rgb(255,255,255)", "rgb(28,39,51)"], names.Select(static name => (string)name.Attribute("fill")!).Distinct().Order());
-        Assert.Equal(3, picture.Descendants(Svg + "line").Count());
+        Assert.Equal(3, ring.Descendants(Svg + "line").Count());
+        Assert.Contains("commitIndex", picture.Value, StringComparison.Ordinal);
+    }
+
+    [BrowserFact]
+    public async Task A_lesson_is_saved_with_its_question_and_its_logs_and_without_its_buttons()
+    {
+        await VisitAsync("?view=scenarios&scenario=figure-8&lesson=1&stop=c");
+        await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);
+        await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
+
+        XElement picture = await SaveAsync("Save as SVG", 0);
+
+        Assert.InRange(picture.Descendants(Svg + "text").Count(static text => text.Value == "tea"), 3, 5);
+        Assert.Contains("committed?", picture.Value, StringComparison.Ordinal);
+        Assert.DoesNotContain("Next", picture.Value, StringComparison.Ordinal);
     }
 
     [BrowserFact]

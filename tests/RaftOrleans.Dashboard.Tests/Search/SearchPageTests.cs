@@ -54,6 +54,8 @@ public sealed class SearchPageTests : DashboardTest
         Assert.Equal(run.Violation, run.Repeat().Violations[0]);
         Assert.True(run.Plan.Schedule!.Count < expected.Failures[0].Plan.DrawSchedule().Count, "it is not smaller");
 
+        await Page.ReloadAsync();
+        await Assertions.Expect(Finding).ToContainTextAsync($"Seed {seed}: ");
         IPage report = await Page.Context.RunAndWaitForPageAsync(() => Finding.GetByText("Report with plots").ClickAsync());
         await Assertions.Expect(report.GetByText($"Run {seed} of the search").First).ToBeVisibleAsync();
     }
@@ -70,7 +72,7 @@ public sealed class SearchPageTests : DashboardTest
 
         SwarmReport expected = SwarmSearch.Run(new SwarmSearchOptions { FirstSeed = 7, Runs = 5, Faults = FaultKinds.DiskErrors });
         await Assertions.Expect(Page.Locator(".verdict.held")).ToContainTextAsync("No property was violated", new() { Timeout = 60_000 });
-        await Assertions.Expect(Facts).ToContainTextAsync($"event hash {FailingRun.HashText(expected.EventHash)}");
+        await Assertions.Expect(Facts).ToContainTextAsync($"event log hash {FailingRun.HashText(expected.EventHash)}");
         await Assertions.Expect(Page.GetByText("raft fuzz --seed 7 --runs 5 --time 60s --faults disk-errors")).ToBeVisibleAsync();
         await ClickAsync("Continue from seed 12");
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Continue from seed 17" }))
@@ -84,14 +86,16 @@ public sealed class SearchPageTests : DashboardTest
         await VisitAsync("?view=search");
         await Page.GetByLabel("Seconds").FillAsync("3600");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Search", Exact = true }).ClickAsync();
-        await Assertions.Expect(Facts).ToContainTextAsync("per second", new() { Timeout = 60_000 });
+        await Assertions.Expect(Facts).ToContainTextAsync("s simulated", new() { Timeout = 60_000 });
         Assert.Equal(1, plays.Running);
-        await ClickAsync("Stop");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Stop", Exact = true }).DblClickAsync();
         await Assertions.Expect(Page.GetByText("Stopped with no violations so far")).ToBeVisibleAsync(new() { Timeout = 60_000 });
         await DashboardHost.UntilAsync("room for others", () => Task.FromResult(plays.Running == 0));
 
         await Page.GetByRole(AriaRole.Button, new() { Name = "Search", Exact = true }).ClickAsync();
         await DashboardHost.UntilAsync("the search to go on", () => Task.FromResult(plays.Running == 1));
+        await Switches.First.CheckAsync();
+        await Assertions.Expect(Page.Locator(".running-search")).ToContainTextAsync("is still running");
         await Page.CloseAsync();
         await DashboardHost.UntilAsync("the search to end with its page", () => Task.FromResult(plays.Running == 0));
     }

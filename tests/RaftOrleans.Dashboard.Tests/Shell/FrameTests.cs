@@ -61,7 +61,7 @@ public sealed class FrameTests : DashboardTest
     {
         await OpenAsync("");
         await Page.SetViewportSizeAsync(390, 844);
-        await Host.Lab.CreateGroupAsync(new() { Name = "scenario-leader-crash-1", Nodes = 5 });
+        await Host.Lab.CreateGroupAsync(new() { Name = "scenario-leader-crash-00001a", Nodes = 5 });
 
         LocatorBoundingBoxResult notice = (await Page.Locator(".scenario-notice").BoundingBoxAsync())!;
 
@@ -75,10 +75,11 @@ public sealed class FrameTests : DashboardTest
     [BrowserFact]
     public async Task A_scenario_on_the_host_is_announced_shown_and_said_to_have_ended()
     {
-        GroupSpecification run = new() { Name = "scenario-leader-crash-1", Nodes = 5 };
+        GroupSpecification run = new() { Name = "scenario-leader-crash-00001a", Nodes = 5 };
         await OpenAsync("");
+        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-mine" });
         await Host.Lab.CreateGroupAsync(run);
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Watch the scenario leader-crash-1" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Watch the scenario leader-crash-00001a" }).ClickAsync();
         await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
         await Assertions.Expect(Page.Locator(".scenario-notice")).ToHaveCountAsync(0);
 
@@ -86,9 +87,9 @@ public sealed class FrameTests : DashboardTest
         await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("This scenario run has ended");
         await Assertions.Expect(Page.Locator(".toast")).ToHaveCountAsync(0);
 
-        await VisitAsync("?view=cluster&group=scenario-early");
+        await VisitAsync("?view=cluster&group=scenario-early-00001b");
         await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("--step, which waits at each stop, or --keep");
-        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-early" });
+        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-early-00001b" });
         await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
     }
 

@@ -48,13 +48,48 @@ public sealed class ShellTests : DashboardTest
     }
 
     [BrowserFact]
-    public async Task What_makes_no_sense_in_an_address_is_left_out()
+    public async Task A_wrong_value_in_an_address_is_named_and_can_be_left_out()
     {
-        foreach (string query in (string[])["?at=-Infinity", "?at=400000000000&view=cluster", "?node=n1&peer=n1", "?node=zzz&entry=-1&message=x"])
+        await VisitAsync("?view=cluster&node=zzz");
+        await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("node is 'zzz'; it must be a node");
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Open it without 'node'" }).ClickAsync();
+        await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(3);
+
+        await VisitAsync("?view=scenarios&scenario=figure-8&lesson=1&stop=z");
+        await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("stop is 'z'; it must be a, b, c");
+
+        await VisitAsync("?view=compare&compare=leader-crash&with=preVote=false");
+        await Assertions.Expect(Page.Locator(".side-verdict")).ToHaveCountAsync(2);
+        await Assertions.Expect(Page.GetByLabel("Other option").First).ToHaveValueAsync("PreVote");
+    }
+
+    [BrowserFact]
+    public async Task A_page_that_has_lost_its_host_keeps_trying_and_comes_back_to_its_address()
+    {
+        // Blazor alone gives up after 30 attempts. The page's timers are shortened, so that these take no minutes.
+        const int attempts = 35;
+        await Page.AddInitScriptAsync("""
+            window.sockets = [];
+            window.WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this); } };
+            const wait = setTimeout;
+            window.setTimeout = (act, time, ...all) => wait(act, window.isLost ? Math.min(time, 10) : time, ...all);
+            """);
+        await OpenAsync("?view=cluster&node=n2");
+        int refused = 0;
+        await Page.RouteAsync("**/_blazor/negotiate*", route => ++refused <= attempts ? route.AbortAsync() : ComeBackAsync(route));
+
+        await Page.EvaluateAsync("() => { window.isLost = true; sockets.at(-1).close(4000); }");
+
+        await DashboardHost.UntilAsync("all attempts", () => Task.FromResult(refused > attempts));
+        await Assertions.Expect(Page.GetByText(CommonTexts.ConnectionLost)).ToBeHiddenAsync();
+        await Group.CrashAsync(Consensus.NodeId.Of(2));
+        await Assertions.Expect(Page.Locator(".selection h2")).ToContainTextAsync("crashed");
+        Forgive();
+
+        async Task ComeBackAsync(IRoute route)
         {
-            await OpenAsync(query);
-            await Assertions.Expect(Page.GetByText("Cut both ways")).ToHaveCountAsync(0);
-            await Assertions.Expect(Page.Locator("#blazor-error-ui")).ToBeHiddenAsync();
+            await Page.EvaluateAsync("() => { window.isLost = false; }");
+            await route.ContinueAsync();
         }
     }
 

@@ -1,5 +1,6 @@
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
+using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 
@@ -16,9 +17,25 @@ public sealed class PublishedSearchTests : PublishedSiteTest
         await page.GetByRole(AriaRole.Button, new() { Name = "Find it" }).ClickAsync();
 
         await Assertions.Expect(page.Locator(".finding h2")).ToContainTextAsync("Seed 1:");
+        await page.ReloadAsync();
+        await Assertions.Expect(page.Locator(".finding h2")).ToContainTextAsync("Seed 1:");
         await using Stream file = await (await page.RunAndWaitForDownloadAsync(() => page.GetByText("Save the run").ClickAsync())).CreateReadStreamAsync();
         using StreamReader text = new(file);
         Assert.Equal("quorum-too-small", FailingRun.Parse(await text.ReadToEndAsync()).Broken);
+    }
+
+    [PublishedSiteFact]
+    public async Task A_clean_search_in_a_worker_has_the_verdict_and_the_sums_of_a_host()
+    {
+        await using IBrowserContext student = await NewOnlineContextAsync();
+        IPage page = await OpenAsync(student, "?view=search&break=nothing");
+        await page.GetByLabel("Runs", new() { Exact = true }).FillAsync("2");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Search", Exact = true }).ClickAsync();
+
+        await Assertions.Expect(page.Locator(".verdict.held")).ToContainTextAsync("No property was violated");
+        SearchSummary onHost = SearchSummary.Search(new SearchForm { Runs = 2 }, cores: 1, static _ => { }, CancellationToken.None);
+        Assert.Equal(onHost.Lines[1..], (await page.Locator(".sums").InnerTextAsync()).Split('\n')[1..]);
     }
 
     [PublishedSiteFact]

@@ -44,6 +44,24 @@ public sealed class SafetyWatchTests
     });
 
     [Fact]
+    public void Looking_again_counts_no_entry_and_no_leader_twice() => Run(1, null, 3, async (lab, group) =>
+    {
+        SafetyWatch watch = new(group.Group);
+        await group.SetAsync("x", 1);
+        await group.ConvergedAsync();
+        IReadOnlyList<PropertyCheck> first = await watch.ObserveAsync();
+
+        IReadOnlyList<PropertyCheck> second = await watch.ObserveAsync();
+
+        Assert.StartsWith("2 applied entries were", second.Single(IsOfApplied).Basis, StringComparison.Ordinal);
+        Assert.Equal(first.Where(IsNotSampled), second.Where(IsNotSampled));
+
+        static bool IsOfApplied(PropertyCheck check) => check.Property == SafetyProperty.StateMachineSafety;
+
+        static bool IsNotSampled(PropertyCheck check) => check.Property != SafetyProperty.Monotonicity;
+    });
+
+    [Fact]
     public void Before_anything_was_seen_nothing_is_green() => Run(1, null, 3, async (lab, group) =>
     {
         await lab.CreateGroupAsync(new GroupSpecification { Name = "young" });

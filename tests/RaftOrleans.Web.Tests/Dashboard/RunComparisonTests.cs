@@ -42,6 +42,17 @@ public sealed class RunComparisonTests
         Assert.Equal(TimeSpan.FromSeconds(1), (await opened.Group("default").GetOptionsAsync()).ElectionTimeoutMax);
     }
 
+    [Fact]
+    public async Task Runs_of_different_length_show_their_durations_and_their_verdicts()
+    {
+        RunComparison comparison = await _comparer.CompareAsync(ScenarioLibrary.Shipped.Load("returning-follower-prevote"), WithoutPreVote);
+
+        Assert.Equal((true, false), (comparison.Left.Result!.Held, comparison.Right.Result!.Held));
+        Assert.All(
+            [comparison.Left, comparison.Right],
+            static run => Assert.Contains(("duration", Words.Seconds(run.Result!.Duration)), ComparisonTexts.Figures(run)));
+    }
+
     /// <summary>As in a browser, where a page stands still while anything else keeps its thread.</summary>
     [Fact]
     public async Task A_comparison_takes_breaks_in_each_of_its_parts()

@@ -40,17 +40,8 @@ public sealed class RunVisitTests
 
         IServiceCollection all = new ServiceCollection().AddSingleton<ILab>(host).AddSingleton(TimeProvider.System);
         all.AddRaftDashboard();
-        all.AddLogging().AddScoped<NavigationManager>(_ => new FakeAddress(address)).AddScoped<IJSRuntime>(_ => new Tab(isLoadedAgain ? run : null));
+        FakeTab tab = new() { Storage = { ["own-run"] = isLoadedAgain ? run : "" } };
+        all.AddLogging().AddScoped<NavigationManager>(_ => new FakeAddress(address)).AddScoped<IJSRuntime>(_ => tab);
         return all.BuildServiceProvider();
-    }
-
-    /// <summary>A browser's tab that remembers a run, or nothing.</summary>
-    private sealed class Tab(string? run) : IJSRuntime
-    {
-        public ValueTask<TValue> InvokeAsync<TValue>(string identifier, object?[]? args) =>
-            ValueTask.FromResult(identifier == "sessionStorage.getItem" ? (TValue)(object?)run! : default!);
-
-        public ValueTask<TValue> InvokeAsync<TValue>(string identifier, CancellationToken cancellationToken, object?[]? args) =>
-            InvokeAsync<TValue>(identifier, args);
     }
 }

@@ -19,6 +19,6 @@ public sealed class SavedClicksTests
         await state.Group.CrashAsync(written.Leader);
         await new GroupActions(state).BringBackAsync();
 
-        Assert.Matches("(?s)set: { key: x.*crash: leader.*heal.*restart: L", (await ScenarioSaver.SaveAsync(lab, "default")).Text);
+        Assert.Matches("(?s)set: { key: x.*crash: leader(?!.*heal).*restart: L", (await ScenarioSaver.SaveAsync(lab, "default")).Text);
     }
 }

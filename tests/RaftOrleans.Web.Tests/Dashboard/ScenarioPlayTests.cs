@@ -45,7 +45,7 @@ public sealed class ScenarioPlayTests
         // In the world of the host, which is live here, so that they take a while.
         await using SimulatedLab lab = SimulatedLab.Start();
         await lab.Clock.PauseAsync();
-        ScenarioPlays plays = new(lab, new SavedRuns(), new KeptFiles());
+        ScenarioPlays plays = new(lab, new KeptFiles());
         Scenario scenario = ScenarioLibrary.Shipped.Load("leader-crash");
         List<ScenarioPlay> running = [.. Enumerable.Range(0, ScenarioPlays.MostAtOnce).Select(_ => plays.Start(scenario, ScenarioPlays.Orleans, 1))];
         LabException refused = Assert.Throws<LabException>(() => plays.Start(scenario, ScenarioPlays.Simulated, 1));

@@ -52,7 +52,7 @@ public sealed class StepHistoriesTests
     public async Task One_that_leaves_does_not_end_the_past_of_the_others()
     {
         using CancellationTokenSource gone = new();
-        Task<StepHistories.Watched> leaving = _histories.WatchAsync(_lab, "default", gone.Token);
+        Task<StepHistories.Watched> leaving = _histories.WatchAsync(_lab, "default", life: 0, gone.Token);
         Task<StepHistories.Watched> staying = _histories.WatchAsync(_lab, "default");
         await gone.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => leaving).WaitAsync(Deadline);
@@ -67,7 +67,7 @@ public sealed class StepHistoriesTests
     public async Task When_all_have_left_nothing_is_told_any_more_and_the_next_one_begins_anew()
     {
         using CancellationTokenSource gone = new();
-        Task<StepHistories.Watched> leaving = _histories.WatchAsync(_lab, "default", gone.Token);
+        Task<StepHistories.Watched> leaving = _histories.WatchAsync(_lab, "default", life: 0, gone.Token);
         await gone.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => leaving).WaitAsync(Deadline);
         await _isEnded.Task.WaitAsync(Deadline);

@@ -74,17 +74,17 @@ public sealed class WaitingPagesTests
     [Fact]
     public async Task Searches_that_are_stopped_make_room_for_the_next_one_and_end()
     {
-        SearchPlays plays = new(new SavedRuns(), new KeptFiles());
-        SwarmSearchOptions endless = new() { FirstSeed = 1, Time = TimeSpan.FromHours(1) };
-        SearchDesk[] browsers = [new(plays), new(plays)];
+        SearchPlays plays = new(new ThreadedSearch(), new SavedRuns(), new KeptFiles());
+        SearchForm endless = new() { Seconds = 3_600 };
+        SearchDesk[] browsers = [new(plays, new FakeTab()), new(plays, new FakeTab())];
         Array.ForEach(browsers, browser => browser.Start(endless));
-        Assert.Throws<LabException>(() => plays.Start(endless));
+        Assert.Throws<LabException>(() => plays.Start(endless, static _ => Task.CompletedTask));
 
         Array.ForEach(browsers, static browser => browser.Dispose());
-        SearchPlay last = plays.Start(new SwarmSearchOptions { FirstSeed = 1, Runs = 1 });
+        SearchPlay last = plays.Start(new SearchForm { Runs = 1 }, static _ => Task.CompletedTask);
 
         await Deadlines.UntilAsync("all searches to end", () => !last.IsRunning && !Array.Exists(browsers, static browser => browser.Play!.IsRunning));
-        Assert.Equal(1, last.Report!.Totals.Runs);
+        Assert.Equal(2, last.Summary!.NextSeed);
         Assert.Equal(0, plays.Running);
     }
 

@@ -29,6 +29,9 @@ public sealed class EventFeed
         }
     }
 
+    /// <inheritdoc cref="GroupStatus.Life"/>
+    internal long Life { get; init; }
+
     /// <summary>It lives as long as the events. Only the world's turn uses it.</summary>
     internal ActionJournal Journal { get; } = new();
 

@@ -12,6 +12,10 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
     /// <summary>Silos and consoles choose names without asking each other.</summary>
     public string Group { get; } = $"{GroupSpecification.ScenarioPrefix}{scenario.Name}-{Random.Shared.Next(1 << 24):x6}";
 
+    /// <summary>Whether a name has the form of <see cref="Group"/>. A user may call a group <c>scenario-mine</c>.</summary>
+    internal static bool IsGroupOfRun(string name) => name.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)
+        && name.Split('-') is [_, _, .., { Length: 6 } number] && number.All(char.IsAsciiHexDigitLower);
+
     /// <summary>Called when the lab has accepted the scenario, with the address of a silo's dashboard or null.</summary>
     public Action<string?>? Started { get; init; }
 

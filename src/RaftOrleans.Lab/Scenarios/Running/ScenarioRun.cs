@@ -199,6 +199,7 @@ internal sealed class ScenarioRun
         Meter.Begin(recorder);
         _workload?.Start();
         string? stopped = await RunAsync(Scenario.Steps, "step", null);
+        await _pacer.HoldClocksAsync(false);
         await Meter.EndAsync();
         await (_workload?.StopAsync() ?? Task.CompletedTask);
         await _faults.StopAsync();
@@ -266,7 +267,8 @@ internal sealed class ScenarioRun
 
             await _pacer.PrepareAsync(step, _workload);
             hint ??= _pacer.HintIfLate(step);
-            await _pacer.WaitAtStopAsync(await _narrator.BeginAsync(step, waits: _options.AtStop is not null), _options.AtStop, _workload);
+            ScenarioStop? stop = await _narrator.BeginAsync(step, waits: _options.AtStop is not null);
+            await _pacer.WaitAtStopAsync(step, stop, _options.AtStop, _workload);
             begun = Point;
             report = await _actions.DoAsync(step);
         }

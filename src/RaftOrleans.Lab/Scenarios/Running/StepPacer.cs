@@ -12,6 +12,7 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
             : HeartbeatPhase.TiedSteps(run.Scenario);
 
     private bool _hasMovedLeader;
+    private bool _areClocksHeld;
 
     /// <inheritdoc cref="ScenarioRun.Waits"/>
     public List<Interruption> Waits { get; } = [];
@@ -22,26 +23,35 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
             ? "this fault came later than its 'at', because earlier steps took longer; give it its length with 'for'"
             : null;
 
-    public async Task WaitAtStopAsync(ScenarioStop? stop, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
+    public async Task WaitAtStopAsync(
+        ScenarioStep step, ScenarioStop? stop, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
     {
         if (wait is null || stop is null)
         {
             return;
         }
 
-        // An exact group is held anyway.
-        IRunWatch? clocks = run.Lab is ExactLab ? null : run.Watch;
         TimeSpan from = run.Lab.Now;
         workload?.IsPaused = run.Lab is not ExactLab;
         await run.OutsideAsync(async () =>
         {
-            await (clocks?.HoldClocksAsync(true) ?? Task.CompletedTask);
+            await HoldClocksAsync(true);
             await wait(stop, run.Cancellation);
-            await (clocks?.HoldClocksAsync(false) ?? Task.CompletedTask);
+            await HoldClocksAsync(LeadsToStopAtOnce(step));
             return true;
         });
         workload?.IsPaused = false;
         Waits.Add(new Interruption(from, run.Lab.Now - from));
+    }
+
+    /// <summary>Holds or releases the clocks of the nodes. An exact group is held anyway.</summary>
+    public async Task HoldClocksAsync(bool areHeld)
+    {
+        if (run is { Lab: not ExactLab, Watch: { } clocks } && areHeld != _areClocksHeld)
+        {
+            _areClocksHeld = areHeld;
+            await clocks.HoldClocksAsync(areHeld);
+        }
     }
 
     public async Task PrepareAsync(ScenarioStep step, WorkloadRunner? workload)
@@ -61,4 +71,10 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
         _hasMovedLeader |= step.Action is ScenarioAction.Transfer or ScenarioAction.Campaign;
         _hasMovedLeader &= step.Action?.Faults.Any() != true;
     }
+
+    /// <summary>On a busy host, a crash takes longer than the election about which the next stop asks. So the clocks stay held.</summary>
+    private bool LeadsToStopAtOnce(ScenarioStep step) =>
+        step.Action is ScenarioAction.Process { Kind: ProcessAction.Crash or ProcessAction.Pause }
+        && run.Scenario.Steps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1)
+            is { Stop: not null, When: null, At: null };
 }

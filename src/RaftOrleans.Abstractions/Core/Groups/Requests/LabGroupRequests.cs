@@ -50,6 +50,12 @@ public static class ForcedLeader
     public static async Task LeadAsync(ILab lab, ILabGroup group, NodeId node, TimeSpan within, CancellationToken cancellation = default)
     {
         GroupStatus status = await group.GetStatusAsync(cancellation);
+        Membership members = GroupMembers.Of(status.Nodes);
+        if (status.Node(node).Id is var id && !members.IsVoter(id) && !members.Joining.Contains(id))
+        {
+            string what = members.Contains(id) ? "a learner" : "not a member";
+            throw new LabException(LabFailure.Conflict, $"{node} cannot lead, because it is {what}, and only voters can");
+        }
 
         // In a held group, an attempt that takes long has not failed.
         int attempts = status.IsHeld ? 1 : MaxCampaigns + 1;

@@ -96,7 +96,7 @@ public static class ReplacedNode
         bool votes = !ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next).Voters.IsEmpty;
         try
         {
-            await ChangeAsync(lab, group, next, TimeLeft, cancellation);
+            await ChangeAsync(lab, group, next, members => ChangeFor(members, next), TimeLeft, cancellation);
         }
         catch (LabException failure)
         {
@@ -129,8 +129,13 @@ public static class ReplacedNode
 
     /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>
     /// <remarks>The control of a silo makes the same change by itself, unless it runs an earlier version. The earlier incarnation is then no longer found.</remarks>
-    private static async Task ChangeAsync(
-        ILab lab, ILabGroup group, NodeId next, Func<TimeSpan> left, CancellationToken cancellation)
+    internal static async Task ChangeAsync(
+        ILab lab,
+        ILabGroup group,
+        NodeId next,
+        Func<Membership, MembershipChange> changeOf,
+        Func<TimeSpan> left,
+        CancellationToken cancellation)
     {
         LabException? refusal = null;
         bool isDone = await lab.WaitUntilAsync(
@@ -140,7 +145,7 @@ public static class ReplacedNode
                 try
                 {
                     await (members.Contains(next) ? Task.CompletedTask
-                        : group.ChangeMembershipAsync(ChangeFor(members, next), left(), cancellation));
+                        : group.ChangeMembershipAsync(changeOf(members), left(), cancellation));
                     return true;
                 }
                 catch (LabException refused) when (refused.Reason is LabFailure.Conflict or LabFailure.NotFound)

@@ -22,6 +22,14 @@ public sealed record GroupStatus(string Group, TimeSpan Time, IReadOnlyList<Node
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsHeld { get; init; }
 
+    /// <summary>Tells this group from an earlier or later one of the same name; 0 from a program that does not say.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal long Life { get; init; }
+
+    /// <summary>How often its simulated world was rewound. Each time, a part of its past has been undone.</summary>
+    internal int Rewinds { get; init; }
+
     /// <summary>Explains a wait for a held group; otherwise null.</summary>
     internal string? HoldNotice => (IsHeld, Group.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)) switch
     {
