@@ -43,7 +43,19 @@ internal static class MovePlans
     /// <summary>The fewest clients of a heavy load.</summary>
     private const int ManyClients = 8;
 
+    /// <summary>The moves that aim at the node, and then those that aim beside it.</summary>
     public static SearchPlan Draw(SearchPlan plan, DeterministicRandom random)
+    {
+        plan = DrawForNode(plan, random);
+        if (random.Chance(0.15) && plan.Nodes >= 3 && plan.Clients < ManyClients)
+        {
+            plan = WithHeldWork(plan, random);
+        }
+
+        return random.Chance(0.15) && !plan.Moves.HasFlag(SearchMoves.Majority) ? WithIdleEnd(plan, random) : plan;
+    }
+
+    public static SearchPlan DrawForNode(SearchPlan plan, DeterministicRandom random)
     {
         if (random.Chance(0.25))
         {
@@ -71,13 +83,7 @@ internal static class MovePlans
         }
 
         SearchMoves calls = Maybe(SearchMoves.Calm, 0.25) | Maybe(SearchMoves.RareCalls, 0.25) | Maybe(SearchMoves.Witness, 0.5);
-        plan = plan with { Moves = plan.Moves | calls };
-        if (random.Chance(0.15) && plan.Nodes >= 3 && plan.Clients < ManyClients)
-        {
-            plan = WithHeldWork(plan, random);
-        }
-
-        return random.Chance(0.15) && !plan.Moves.HasFlag(SearchMoves.Majority) ? WithIdleEnd(plan, random) : plan;
+        return plan with { Moves = plan.Moves | calls };
 
         SearchMoves Maybe(SearchMoves move, double chance) => random.Chance(chance) ? move : SearchMoves.None;
     }

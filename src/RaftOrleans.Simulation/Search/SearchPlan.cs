@@ -132,6 +132,9 @@ public sealed record SearchPlan
 
     internal SearchPlan WithDrawnMoves() => MovePlans.Draw(this, RandomFor(Seed, Part.Moves));
 
+    /// <summary>No known bug needs the other moves, and the manual names seeds that show one.</summary>
+    internal SearchPlan WithMovesForKnownBug() => MovePlans.DrawForNode(this, RandomFor(Seed, Part.Moves));
+
     /// <summary>
     /// The same run with a variant. A change of members could make a quorum depend on a disk that is lost, so seeds take turns with both.
     /// Quorums may be wrong for one size alone, so every fifth seed has six to nine nodes.

@@ -224,7 +224,7 @@ public sealed record SwarmSearchOptions
         SearchPlan plan = this switch
         {
             { Faults: not null } => PlanWithoutSleepOf(seed),
-            { Broken: not null } => PlanWithoutSleepOf(seed).WithDrawnMoves(),
+            { Broken: not null } => PlanWithoutSleepOf(seed).WithMovesForKnownBug(),
             _ => PlanWithoutMovesOf(seed).WithDrawnMoves(),
         };
         return WithoutNewMembers(plan).WithVariant(Variant, drawsSize: Sizes is null);

@@ -34,10 +34,10 @@ public sealed class SwarmSearchTests
     public void It_ends_with_the_failing_run_of_the_lowest_seed(int cores)
     {
         SwarmReport report = SwarmSearch.Run(new SwarmSearchOptions { FirstSeed = 30, Runs = 1_000, Broken = Broken, Cores = cores });
-        Assert.Equal(62, Assert.Single(report.Failures).Plan.Seed);
+        Assert.Equal(41, Assert.Single(report.Failures).Plan.Seed);
 
-        // While one core is at seed 62, the others may have done any number of runs.
-        Assert.InRange(report.NextSeed, 63, cores == 1 ? 63 : 1_030);
+        // While one core is at seed 41, the others may have done any number of runs.
+        Assert.InRange(report.NextSeed, 42, cores == 1 ? 42 : 1_030);
     }
 
     [Fact]
