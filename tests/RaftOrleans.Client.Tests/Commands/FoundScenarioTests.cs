@@ -66,7 +66,8 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         (await RunAsync("shrink", await KnownRunAsync(30), "--scenario", Found)).Succeeds();
 
         Assert.Contains("stall: true", stalled, StringComparison.Ordinal);
-        Assert.Contains("Liveness is violated. Expected: 'set progress = 1' is applied\n#   but ", stalled, StringComparison.Ordinal);
+        Assert.Contains(
+            "Liveness is violated. Expected: the read of 'progress' is answered\n#   but ", stalled, StringComparison.Ordinal);
         Assert.DoesNotContain("crash", stalled, StringComparison.Ordinal);
         Assert.Empty(ScenarioFile.Load(Found).Steps.SelectMany(static step => step.Action!.Faults));
     }
