@@ -74,14 +74,18 @@ public sealed class CorrectedHandlerTests
     private static async Task UntilRecordedAsync(BackedUpCluster cluster)
     {
         IRaftGroup group = cluster.Any.Get<IRaftGroups>().Group("till");
-        await cluster.UntilAsync(IsRecordedAsync, "the log ends with a digest");
+        await cluster.UntilAsync(IsRecordedAsync, "a digest covers the last command");
 
         async Task<bool> IsRecordedAsync()
         {
             IReadOnlyList<NodeStatus> nodes = (await group.GetStatusAsync()).Nodes;
             long last = nodes.Max(static node => node.LastIndex);
-            return nodes.All(node => node.CommitIndex == last)
-                && await group.ReadLogAsync(nodes[0].Id, last, 1) is [{ Kind: EntryKind.NoOp }];
+            IReadOnlyList<LogLine> log = await group.ReadLogAsync(nodes[0].Id, 1, 1_000);
+
+            // The digest of an earlier state, or the no-op of a new leader, may follow the last command too.
+            long command = log.Where(static line => line.Kind == EntryKind.SessionCommand).Max(static line => line.Index);
+            return nodes.All(node => node.CommitIndex == last) && log.Any(digest => digest.Committed
+                && log.Any(line => line.Index >= command && digest.Command == $"DIGEST after entry {line.Index}"));
         }
     }
 
