@@ -4,7 +4,7 @@ namespace RaftOrleans.Simulation;
 internal abstract class SearchClient
 {
     /// <summary>How many times the patience for one attempt a client with a session tries in all.</summary>
-    private const int SessionPatience = 8;
+    public const int SessionPatience = 8;
 
     private readonly SimulatedGroup _group;
 

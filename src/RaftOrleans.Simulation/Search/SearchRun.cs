@@ -96,6 +96,12 @@ public static class SearchRun
     }
 
     /// <summary>
+    /// A client with a session pauses for its whole patience after it has asked a wrong node, which may be longer than all elections.
+    /// </summary>
+    private static TimeSpan ForLastAnswer(SearchPlan plan, TimeSpan patience) =>
+        plan is { World.Revision: >= 4, Sessions: > 0 } ? patience + (plan.Patience * SearchClient.SessionPatience) : patience;
+
+    /// <summary>
     /// After all faults there must be a leader again, every client must be served, and the nodes must agree. Idle clients prove nothing:
     /// they give up.
     /// </summary>
@@ -128,7 +134,7 @@ public static class SearchRun
             patience + ((plan.ThinkTime + plan.Patience) * PatienceInOperations),
             "not every client was answered a read and a write");
         clients.ForEach(client => client.Stop());
-        Require(() => !clients.Exists(client => client.IsBusy), patience, "a client still waits for its last answer");
+        Require(() => !clients.Exists(client => client.IsBusy), ForLastAnswer(plan, patience), "a client still waits for its last answer");
         if (!isSettled)
         {
             Require(faults.HasSettled, patience * PatienceWithSlowLinks, "the membership is still under way");
