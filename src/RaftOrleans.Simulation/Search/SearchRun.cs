@@ -95,6 +95,10 @@ public static class SearchRun
         return TimeSpan.FromTicks(Math.Max(forElections.Ticks, 4 * entries * step.Ticks));
     }
 
+    /// <summary>A sole voter commits without a round trip, so the log may have grown far beyond its length at the healing.</summary>
+    private static TimeSpan ForGrownLog(SimulatedGroup group, SearchPlan plan, TimeSpan patience) =>
+        plan.World.Revision >= 4 ? TimeSpan.FromTicks(Math.Max(patience.Ticks, Patience(group, plan).Ticks)) : patience;
+
     /// <summary>
     /// A client with a session pauses for its whole patience after it has asked a wrong node, which may be longer than all elections.
     /// </summary>
@@ -135,14 +139,15 @@ public static class SearchRun
             "not every client was answered a read and a write");
         clients.ForEach(client => client.Stop());
         Require(() => !clients.Exists(client => client.IsBusy), ForLastAnswer(plan, patience), "a client still waits for its last answer");
+        TimeSpan forLog = ForGrownLog(group, plan, patience);
         if (!isSettled)
         {
-            Require(faults.HasSettled, patience * PatienceWithSlowLinks, "the membership is still under way");
+            Require(faults.HasSettled, forLog * PatienceWithSlowLinks, "the membership is still under way");
         }
 
         if (showLogs)
         {
-            Require(() => HaveConverged(group, faults.Stuck), patience, "the nodes have not come to agree");
+            Require(() => HaveConverged(group, faults.Stuck), forLog, "the nodes have not come to agree");
         }
 
         if (group.Audit is not null)
