@@ -101,8 +101,9 @@ internal sealed class VoterChecks
             _node.Report("voting", $"the log of {_node.Id} ends at {_node.Before.Log.End}", $"it grants {request}");
         }
 
-        bool isForced = request?.IsForced ?? _node.WasToldToStand;
-        if (Options is { Leases: true, LeaderStickiness: true } && !isForced && _node.Now - _heard?.At is { } age && age < Options.Promise)
+        // Only a forced election makes a node lead within its promise, and that has ended the lease which relied on it.
+        bool isFreed = (request?.IsForced ?? _node.WasToldToStand) || _node.Before.Role == Role.Leader;
+        if (Options is { Leases: true, LeaderStickiness: true } && !isFreed && _node.Now - _heard?.At is { } age && age < Options.Promise)
         {
             _node.Report(
                 "lease promise",
