@@ -25,6 +25,12 @@ internal sealed class CandidateChecks(AuditedNode node)
             _granted.Add(reply);
         }
 
+        if (after.Role == Role.PreCandidate)
+        {
+            // It asks when it takes the input. A snapshot from the background may replace its log later in the same turn.
+            _askedWith.Add(before.Log.End);
+        }
+
         if (after.Role == Role.PreCandidate && before.Role != Role.PreCandidate)
         {
             _askedWith.Add(after.Log.End);

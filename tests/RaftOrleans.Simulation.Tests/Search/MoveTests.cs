@@ -20,6 +20,7 @@ public sealed class MoveTests
     [InlineData(32_307_081)] // A client pauses 2 s after each wrong node, and elections take 30 ms.
     [InlineData(34_448_949)] // A sole voter writes 23,000 entries, and its learner takes one in each round trip.
     [InlineData(37_177_096)] // A leader by transfer votes while its promise to the former leader would last.
+    [InlineData(38_063_480)] // A node asks for PreVotes in the turn in which it installs a snapshot.
     public void A_correct_node_is_not_blamed_for_the_moves(long seed) =>
         Assert.Empty(SearchRun.Execute(new SwarmSearchOptions().PlanOf(seed)).Violations);
 
