@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>What buttons and keys do to a group, on every page.</summary>
-public sealed class GroupActions(DashboardState state)
+public sealed class GroupActions(DashboardState state, PageMessages messages)
 {
     /// <summary>A message takes a hundredth of a second at most; so slowed down, users see it for two seconds.</summary>
     private const double WhileReplicating = 0.005;
@@ -9,13 +9,11 @@ public sealed class GroupActions(DashboardState state)
     /// <summary>The key of all writes here. It is short, so that logs have room for the value.</summary>
     public const string Key = "x";
 
-    private static readonly TimeSpan ToCatchUp = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Within = LabGroupSessions.DefaultWithin;
 
     private long _written;
 
     private ILabGroup Group => state.Group;
-
-    private TimeSpan Within => CallTimes.Within(state.Sample?.Status);
 
     /// <summary>Crashes the selected node, else the leader. An election that follows is shown slowly.</summary>
     public async Task CrashAsync()
@@ -66,10 +64,10 @@ public sealed class GroupActions(DashboardState state)
     /// <summary>Writes an entry, and waits for its answer.</summary>
     public async Task WriteAsync()
     {
-        (NodeId leader, TimeSpan within) = (await FindLeaderAsync(), Within);
+        NodeId leader = await FindLeaderAsync();
         if (await ProposeTo(leader) is { Outcome: not ProposalOutcome.Applied } answer)
         {
-            throw new LabException(LabFailure.Unavailable, Diagnoses.Of(answer, Group.Name, new() { Via = leader, Within = within }));
+            throw new LabException(LabFailure.Unavailable, Diagnoses.Of(answer, Group.Name, new() { Via = leader, Within = Within }));
         }
     }
 
@@ -105,18 +103,23 @@ public sealed class GroupActions(DashboardState state)
     }
 
     /// <summary>Starts a node and makes it a member: it votes as soon as it has caught up.</summary>
-    public Task AddNodeAsync() => Group.AddMemberAsync(state.Lab, node => state.Select(Selection.Of(node)), state.Left);
+    public Task AddNodeAsync() => ChangeMembersAsync((lab, group) => group.AddMemberAsync(lab, SelectIfShown, state.Left));
 
     /// <inheritdoc cref="MemberActions.MakeMemberAsync" path="/summary"/>
-    public Task MakeMemberAsync(NodeId node) => Group.MakeMemberAsync(state.Lab, node, state.Left);
+    public Task MakeMemberAsync(NodeId node) => ChangeMembersAsync((lab, group) => group.MakeMemberAsync(lab, node, state.Left));
 
-    public Task RemoveAsync(NodeId member) => Group.ChangeMembershipAsync(new MembershipChange { Removed = [member] }, Within, state.Left);
+    public Task RemoveAsync(NodeId member) => ChangeMembersAsync(
+        (lab, group) => group.ChangeMembersAsync(lab, new() { Removed = [member] }, Within, MemberActions.PromotionWait, state.Left));
 
     /// <summary>Gives a node an empty disk and a new name, under which it stays selected.</summary>
     public async Task ReplaceAsync(NodeId node) =>
-        state.Select(Selection.Of(await ReplacedNode.ReplaceAsync(state.Lab, Group, node, ToCatchUp, state.Left)));
+        SelectIfShown(await ActAsync((lab, group) => group.ReplaceMemberAsync(lab, node, state.Left)));
 
-    public Task LeadAsync(NodeId node) => ForcedLeader.LeadAsync(state.Lab, Group, node, Within, state.Left);
+    public Task LeadAsync(NodeId node)
+    {
+        (ILab lab, ILabGroup group) = state.ForAction();
+        return ForcedLeader.LeadAsync(lab, group, node, Within, state.Left);
+    }
 
     /// <summary>Mends all links, restarts crashed nodes and resumes paused ones.</summary>
     public Task BringBackAsync() => Group.BringBackAsync();
@@ -127,6 +130,29 @@ public sealed class GroupActions(DashboardState state)
     /// <summary>Causes an election, and shows it slowly where time is virtual.</summary>
     private Task ShowElectionAsync(Func<Task> cause) =>
         state.Lab.Capabilities.VirtualTime ? new SlowMotion(state.Lab, Group, state.Left).ShowElectionAsync(cause) : cause();
+
+    private Task<T> ActAsync<T>(Func<ILab, ILabGroup, Task<T>> action)
+    {
+        (ILab lab, ILabGroup group) = state.ForAction();
+        return action(lab, group);
+    }
+
+    private async Task ChangeMembersAsync(Func<ILab, ILabGroup, Task<MemberResult>> change)
+    {
+        if (await ActAsync(change) is { Warning: not null } result)
+        {
+            messages.Warn(CommonTexts.DoneWithWarning, state.Names.In(Prose.Sentence(result.Message)));
+        }
+    }
+
+    /// <summary>An action outlasts a reload, and the address of a page that has gone cannot be changed.</summary>
+    private void SelectIfShown(NodeId node)
+    {
+        if (!state.Left.IsCancellationRequested)
+        {
+            state.Select(Selection.Of(node));
+        }
+    }
 
     private async Task ProposeThriceAsync()
     {

@@ -40,7 +40,7 @@ public sealed class DashboardState : IDisposable
 
     public string GroupName { get; private set; } = GroupSpecification.DefaultName;
 
-    public ILabGroup Group => JournaledGroup.Of(Lab, Lab.Group(GroupName));
+    public ILabGroup Group => ForAction().Group;
 
     /// <summary>The name of the page; empty for the first one.</summary>
     public string View { get; private set; } = "";
@@ -176,6 +176,9 @@ public sealed class DashboardState : IDisposable
         _subscription?.Dispose();
         _subscription = null;
     }
+
+    /// <inheritdoc cref="ManualLab.For"/>
+    internal (ILab Lab, ILabGroup Group) ForAction() => ManualLab.For(Lab, Lab.Group(GroupName));
 
     /// <summary>A parameter as it will be when the browser has reported all changes.</summary>
     internal string? GetLatestParameter(string name) => ValueOf(LatestParameters, name);

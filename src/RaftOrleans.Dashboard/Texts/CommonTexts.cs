@@ -17,6 +17,7 @@ public static class CommonTexts
     public const string Theme = "Switch between light and dark";
     public const string Help = "Keys and help";
     public const string Refused = "Not done";
+    public const string DoneWithWarning = "Done, with a warning";
     public const string Unavailable = "Not available here";
     public const string NoGroup = "Nothing to show yet";
     public const string OtherGroups = "Available groups:";

@@ -39,9 +39,8 @@ public static partial class GroupTexts
     /// <summary>The number of members, and how many of them run if not all do.</summary>
     public static string Running(GroupStatus group)
     {
-        NodeId[] members = [.. GroupMembers.Of(group.Nodes).All];
-        int running = group.Nodes.Count(node => node.Health == NodeHealth.Running && members.Contains(node.Id));
-        return running < members.Length ? $"{running} of {members.Length} run" : $"{running}";
+        (int members, int running) = GroupMembers.Count(group);
+        return running < members ? $"{running} of {members} run" : $"{running}";
     }
 
     /// <summary>Makes the large numbers of an option readable, without rounding: <c>64 MiB</c>, <c>10,000</c>.</summary>

@@ -6,19 +6,24 @@ namespace RaftOrleans.Lab;
 /// </summary>
 internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
 {
+    private static readonly ProposalAnswer Unanswered = ProposalAnswer.Unknown(NodeId.None);
+    private static readonly ReadAnswer Unread = new(ReadOutcome.TimedOut, 0, default, NodeId.None);
+
     private readonly ILab _lab;
     private readonly ILabGroup _group;
+    private readonly RunningTime? _time;
     private GroupStatus? _status;
     private string? _request;
 
-    private JournaledGroup(ILab lab, ILabGroup group) => (_lab, _group) = (lab, group);
+    private JournaledGroup(ILab lab, ILabGroup group, RunningTime? time) => (_lab, _group, _time) = (lab, group, time);
 
     public string Name => _group.Name;
 
-    public static ILabGroup Of(ILab lab, ILabGroup group) => group switch
+    /// <param name="time">The time that the timeouts of its client count; null for real time.</param>
+    public static ILabGroup Of(ILab lab, ILabGroup group, RunningTime? time = null) => group switch
     {
-        IJournalOwner and IClientGroup => new WithClient(lab, group),
-        IJournalOwner => new JournaledGroup(lab, group),
+        IJournalOwner and IClientGroup => new WithClient(lab, group, time),
+        IJournalOwner => new JournaledGroup(lab, group, time: null),
         _ => group,
     };
 
@@ -39,7 +44,8 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
 
     public Task<ProposalAnswer> ProposeAsync(
         ReadOnlyMemory<byte> command, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        WriteAsync(command, via, id: "", () => _group.ProposeAsync(command, via, within, cancellation));
+        WriteAsync(command, via, id: "", () => CallAsync(
+            (timeout, ended) => _group.ProposeAsync(command, via, timeout, ended), within, Unanswered, cancellation));
 
     public Task<ProposalAnswer> RequestAsync(
         LeaderRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default)
@@ -53,7 +59,8 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
             _ => SendAsync(),
         };
 
-        Task<ProposalAnswer> SendAsync() => _group.RequestAsync(request, via, within, cancellation);
+        Task<ProposalAnswer> SendAsync() =>
+            CallAsync((timeout, ended) => _group.RequestAsync(request, via, timeout, ended), within, Unanswered, cancellation);
     }
 
     public async Task ChangeOptionsAsync(
@@ -87,11 +94,11 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
         NodeId? via = null,
         TimeSpan? within = null,
         CancellationToken cancellation = default) =>
-        _group.ReadAsync(query, consistency, via, within, cancellation);
+        CallAsync((timeout, ended) => _group.ReadAsync(query, consistency, via, timeout, ended), within, Unread, cancellation);
 
     public Task<ReadAnswer> ReadAsync(
         ReadRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        _group.ReadAsync(request, via, within, cancellation);
+        CallAsync((timeout, ended) => _group.ReadAsync(request, via, timeout, ended), within, Unread, cancellation);
 
     public Task<IReadOnlyList<LogLine>> ReadLogAsync(NodeId node, long from, int count, CancellationToken cancellation = default) =>
         _group.ReadLogAsync(node, from, count, cancellation);
@@ -109,6 +116,10 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
         {
             Flags = [.. Flag(change.AtOnce, "atOnce"), .. Flag(change.Joint, "joint")],
         };
+
+    private Task<T> CallAsync<T>(Func<TimeSpan?, CancellationToken, Task<T>> call, TimeSpan? within, T silence, CancellationToken ended) =>
+        _time?.CallAsync(((IClientGroup)_group).Client, call, within ?? LabGroupSessions.DefaultWithin, silence, ended)
+        ?? call(within, ended);
 
     private async Task DoAsync(GroupAction action, Func<Task> call)
     {
@@ -155,7 +166,7 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
         _lab.Now < action.Start ? Task.CompletedTask : ((IJournalOwner)_group).RecordAsync(action with { End = _lab.Now });
 
     /// <summary>Sessions leave their retries to a group that has a client.</summary>
-    private sealed class WithClient(ILab lab, ILabGroup group) : JournaledGroup(lab, group), IClientGroup
+    private sealed class WithClient(ILab lab, ILabGroup group, RunningTime? time) : JournaledGroup(lab, group, time), IClientGroup
     {
         public GroupClient Client => ((IClientGroup)_group).Client;
 

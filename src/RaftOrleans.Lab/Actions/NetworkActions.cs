@@ -31,7 +31,7 @@ internal static class NetworkActions
     }
 
     /// <summary>Moves a node to another side of the network, in one change. Cuts between other nodes stay.</summary>
-    /// <param name="companion">A node of that side; none for a side of its own.</param>
+    /// <param name="companion">A node of that side; none to isolate it, as <c>raft isolate</c> does.</param>
     public static async Task MoveAsync(this ILabGroup group, NodeId node, NodeId companion, CancellationToken cancellation = default)
     {
         NetworkStatus network = await group.GetNetworkAsync(cancellation);
@@ -41,8 +41,14 @@ internal static class NetworkActions
             return;
         }
 
-        List<NodeId>[] sides = [.. before.Select(side => side.Where(other => other != node).ToList()), []];
-        (Array.Find(sides, side => side.Contains(companion)) ?? sides[^1]).Add(node);
+        List<NodeId>[] sides = [.. before.Select(side => side.Where(other => other != node).ToList())];
+        if (Array.Find(sides, side => side.Contains(companion)) is not { } joined)
+        {
+            await group.IsolateAsync([node], cancellation: cancellation);
+            return;
+        }
+
+        joined.Add(node);
         Dictionary<int, NodeId> others = before.SelectMany(static side => side).Where(other => other != node)
             .ToDictionary(static other => other.Number);
 

@@ -60,7 +60,7 @@ internal sealed class ManualHistory(ILab lab, ILabGroup group)
     private const int LinesPerPage = 10_000;
 
     private readonly HashSet<string> _others = new(StringComparer.Ordinal);
-    private readonly HistoryPart _part = new(lab, JournaledGroup.Of(lab, group), "");
+    private readonly HistoryPart _part = new(lab, ManualLab.For(lab, group).Group, "");
     private (int Count, JudgedHistory Judged)? _last;
 
     public OperationRecorder Recorder => _part.Recorder;

@@ -9,6 +9,8 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     internal const string NothingDone =
         "no operations have been recorded yet; use the Data page or switch the load on (the Write button and the C key are not recorded)";
 
+    private static readonly TimeSpan Within = LabGroupSessions.DefaultWithin;
+
     private readonly Lock _lock = new();
     private readonly ManualHistory _hand = new(lab, group);
     private ClientLoad? _load;
@@ -59,7 +61,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         await KeyValueOnly.RequireAsync(lab, group, cancellation);
         Operation call = OperationRecorder.Call(
             ByHand, function, key, value is null ? null : CanonicalJson.Canonicalize(value), expected is null ? null : CanonicalJson.Canonicalize(expected));
-        CommandOptions options = new() { Via = via, Within = await group.WithinAsync(cancellation), Session = place };
+        CommandOptions options = new() { Via = via, Within = Within, Session = place };
         WriteResult result = await _hand.Recorder.WriteAsync(call, options, cancellation);
         return result switch
         {
@@ -79,13 +81,11 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         if (rests.Consistency is ReadConsistency.Linearizable or ReadConsistency.Lease)
         {
             await KeyValueOnly.RequireAsync(lab, group, cancellation);
-            ReadResult read = await _hand.Recorder.ReadAsync(
-                ByHand, key, rests.Consistency, via, await group.WithinAsync(cancellation), cancellation);
+            ReadResult read = await _hand.Recorder.ReadAsync(ByHand, key, rests.Consistency, via, Within, cancellation);
             return new ClientAnswer(read.Answered is null ? OperationOutcome.Fail : OperationOutcome.Ok, $"{read.Words}", read.Json);
         }
 
-        TimeSpan within = await group.WithinAsync(cancellation);
-        KeyValueRead found = await new KeyValueClient(lab, group).GetAsync(key, rests, via, within, cancellation);
+        KeyValueRead found = await new KeyValueClient(lab, ManualLab.For(lab, group).Group).GetAsync(key, rests, via, Within, cancellation);
         return found.IsAnswered
             ? new ClientAnswer(OperationOutcome.Ok, found.Describe(), found.Value)
             : new ClientAnswer(OperationOutcome.Fail, found.Answer.Describe(group.Name, via));

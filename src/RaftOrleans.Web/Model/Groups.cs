@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Web;
 
 /// <summary>One group.</summary>
-/// <param name="Nodes">How many nodes it has.</param>
+/// <param name="Nodes">How many members it has.</param>
 /// <param name="Alive">How many of them run.</param>
 /// <param name="StateMachine">What it replicates.</param>
 /// <param name="Trouble">Which quorum it lacks: to elect a leader, or with a variant also to commit or to read; or null.</param>
@@ -13,8 +13,8 @@ internal sealed record GroupRow(
 {
     public static GroupRow From(GroupStatus status, NetworkStatus network) => new(
         status.Group,
-        status.Nodes.Count,
-        status.Nodes.Count(node => node.Health == NodeHealth.Running),
+        GroupMembers.Count(status).Members,
+        GroupMembers.Count(status).Running,
         Names.NodeOrNull(status.Leader, status.NumberedNodes),
         status.StateMachine,
         QuorumLack.Of(status, network.Replicates) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null,

@@ -5,9 +5,6 @@ namespace RaftOrleans.Web;
 
 internal static class MemberRoutes
 {
-    /// <summary>A node with a large state needs longer to catch up, and the answer then says that it is still joining.</summary>
-    private static readonly TimeSpan PromotionWait = TimeSpan.FromSeconds(2);
-
     /// <summary>The share of a request's time for catching up; the rest is for the steps before and the answer.</summary>
     private const double PartForCatchingUp = 0.8;
 
@@ -42,16 +39,14 @@ internal static class MemberRoutes
             Joint = request.Joint,
             ExpectedIndex = request.ExpectedIndex,
         };
-        NodeId[] named = [.. voters, .. learners, .. removed];
-        if (named.Length == 0)
+        if (voters.IsEmpty && learners.IsEmpty && removed.IsEmpty)
         {
             throw ApiException.Invalid("voters", "there is nothing to change: name nodes in voters, learners or removed");
         }
 
-        string? gap = Effects.OfMembers(change, status, await call.NetworkAsync());
-        long index = await call.Group.ChangeMembershipAsync(change, call.Within, call.Ended);
-        gap ??= await AwaitPromotionAsync(call, new Promotion(change, status));
-        return Done($"the membership changes with entry {index}".But(gap), named);
+        TimeSpan wait = call.Longest < MemberActions.PromotionWait ? call.Longest : MemberActions.PromotionWait;
+        MemberResult result = await call.Group.ChangeMembersAsync(call.Lab, change, call.Within, wait, call.Ended);
+        return Done(result.Message, result.Nodes);
 
         // A named node need not exist: a member that has lost its disk does not.
         ImmutableArray<NodeId> Find(string field, IReadOnlyList<string>? nodes)
@@ -60,35 +55,6 @@ internal static class MemberRoutes
             NodeId[] byName = [.. selectors.Where(static one => one.IsNamed).Select(one => MemberOf(status, one.Node))];
             NodeSelector[] roles = [.. selectors.Where(static one => !one.IsNamed)];
             return [.. byName, .. roles.Resolve(status, call.Random, node => !byName.Contains(node.Id))];
-        }
-    }
-
-    /// <summary>Waits briefly, so that the next command of a script meets the same voters in both worlds.</summary>
-    /// <returns>Which nodes do not vote yet, or null.</returns>
-    private static async Task<string?> AwaitPromotionAsync(ApiCall call, Promotion promotion)
-    {
-        if (promotion.IsEmpty)
-        {
-            return null;
-        }
-
-        string? pending = "a new voter votes only after it has caught up";
-        try
-        {
-            await call.Lab.WaitUntilAsync(HasEndedAsync, call.Longest < PromotionWait ? call.Longest : PromotionWait, call.Ended);
-        }
-        catch (Exception failure) when (failure is LabException || (failure is OperationCanceledException && call.IsTimedOut))
-        {
-            // The change is committed, so the request must not fail.
-        }
-
-        return pending;
-
-        async Task<bool> HasEndedAsync()
-        {
-            GroupStatus status = await call.Group.GetStatusAsync(call.Ended);
-            pending = promotion.Pending(status);
-            return pending is null || status.IsHeld;
         }
     }
 
@@ -101,9 +67,8 @@ internal static class MemberRoutes
     private static async Task<IResult> AddNodeAsync(ApiCall call)
     {
         await call.BodyAsync<NoRequest>(isOptional: true);
-        NetworkStatus network = await call.NetworkAsync();
-        NodeId node = await call.Group.AddNodeAsync(call.Ended);
-        return Done($"{node} runs and is not a member yet".But(Effects.OfNewNode(node, network)), node);
+        MemberResult result = await call.Group.StartNodeAsync(call.Ended);
+        return Done(result.Message, result.Nodes);
     }
 
     private static async Task<IResult> ReplaceAsync(ApiCall call)

@@ -25,7 +25,7 @@ public sealed class DrawnActionTests
         List<string> done = [];
         for (int round = 0; round < Rounds; round++)
         {
-            (string name, Func<Task> action) = Draw(random, page, lab, await PageBehind.SettledAsync(lab));
+            (string name, Func<Task> action) = Draw(random, page, api, lab, await PageBehind.SettledAsync(lab));
             done.Add(name);
             try
             {
@@ -41,7 +41,7 @@ public sealed class DrawnActionTests
     }
 
     /// <summary>Each action leaves a group that can settle, so none may be refused.</summary>
-    private static (string Name, Func<Task> Action) Draw(Random random, PageBehind page, ILab lab, GroupStatus status)
+    private static (string Name, Func<Task> Action) Draw(Random random, PageBehind page, ApiHost api, ILab lab, GroupStatus status)
     {
         Membership members = GroupMembers.Of(status.Nodes);
         NodeId member = members.Voters[random.Next(members.Voters.Length)];
@@ -77,20 +77,36 @@ public sealed class DrawnActionTests
         {
             await actions.MoveAsync(member, NodeId.None);
             await group.CrashAsync(member);
+            await CompareFaultsAsync(page, api, lab, cutLinks: 2 * (status.Nodes.Count - 1));
             await actions.BringBackAsync();
+            await lab.Clock.ResumeAsync();
         }
+    }
+
+    /// <summary>Leaves time stopped.</summary>
+    private static async Task CompareFaultsAsync(PageBehind page, ApiHost api, ILab lab, int cutLinks)
+    {
+        await lab.Clock.PauseAsync();
+        await page.LookAsync();
+        GroupSample sample = page.Watch.Latest!;
+        JsonElement links = (await api.GetAsync("/api/groups/default/network")).GetProperty("links");
+        JsonElement listed = (await api.GetAsync("/api/groups")).GetProperty("groups")[0];
+        (int members, int alive) = (listed.GetProperty("nodes").GetInt32(), listed.GetProperty("alive").GetInt32());
+
+        Assert.Equal((cutLinks, cutLinks == 0 ? 0 : 1), (links.GetArrayLength(), members - alive));
+        Assert.Equal(
+            links.EnumerateArray().Select(static link => (link.GetProperty("from").GetString()!, link.GetProperty("to").GetString()!)),
+            sample.Network.Links.Where(static link => link.IsCut).Select(static link => ($"{link.From}", $"{link.To}")));
+        Assert.Equal(alive < members ? $"{alive} of {members} run" : $"{members}", GroupTexts.Running(sample.Status));
     }
 
     private static async Task CompareAsync(PageBehind page, ApiHost api, ILab lab)
     {
-        await lab.Clock.PauseAsync();
-        await page.LookAsync();
+        await CompareFaultsAsync(page, api, lab, cutLinks: 0);
         (GroupSample sample, ActivityReport report) = (page.Watch.Latest!, page.Activity.Latest);
         string[] voters = [.. (await api.GetAsync("/api/groups/default/members")).GetProperty("voters").EnumerateArray().Select(Text)];
 
         Assert.Equal(voters, report.States!.Nodes.Select(static column => $"{column.Node}"));
-        Assert.Equal($"{voters.Length}", GroupTexts.Running(sample.Status));
-        Assert.Equal((await api.GetAsync("/api/groups/default/network")).GetProperty("links").GetArrayLength(), sample.Network.Links.Count);
         Assert.Null(report.FirstViolation);
         Assert.Single(sample.Story, static line => line is { Kind: LabEventKind.Group, Name: "Created" });
         foreach ((int place, string voter) in voters.Index())

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Verification;
@@ -32,19 +33,44 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
         await _lab.DisposeAsync();
     }
 
-    [Fact]
-    public async Task A_wiped_node_that_is_made_a_member_leaves_a_group_that_survives_a_crash()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_wiped_node_that_is_made_a_member_leaves_a_group_that_survives_a_crash(bool isByPage)
     {
         NodeId next = await Group.WipeAsync(N2);
-        LabException early = await Assert.ThrowsAsync<LabException>(() => _page.Actions.MakeMemberAsync(next));
         await Group.RestartAsync(next);
 
-        await _page.Actions.MakeMemberAsync(next);
+        if (isByPage)
+        {
+            await _page.Actions.MakeMemberAsync(next);
+        }
+        else
+        {
+            await using ApiHost api = await ApiHost.StartAsync(_lab);
+            JsonElement answer = await api.SendAsync("/api/control/members", """{"voters": ["n2.1"]}""");
+            Assert.Contains("also removes the wiped n2", answer.GetProperty("message").GetString(), StringComparison.Ordinal);
+        }
 
-        Assert.Equal(LabFailure.Unavailable, early.Reason);
         Assert.Equal([N1, next, N3], GroupMembers.Of((await PageBehind.SettledAsync(_lab)).Nodes).All.Order());
         await Group.CrashAsync(N1);
         Assert.Equal(ProposalOutcome.Applied, (await Group.ProposeAsync(KeyValueCommand.Set("x", "1"))).Outcome);
+    }
+
+    [Fact]
+    public async Task The_page_shows_the_warnings_of_the_API()
+    {
+        NodeId next = await Group.WipeAsync(N2);
+        await _page.Actions.MakeMemberAsync(next);
+        string crashed = Assert.Single(_page.Get<PageMessages>().Shown).Detail;
+        await Group.RestartAsync(next);
+        await PageBehind.SettledAsync(_lab);
+        await Group.CutAsync(next, N3);
+
+        await _page.Actions.AddNodeAsync();
+
+        Assert.Contains("but n2.1 votes only after it has caught up, and the leader cannot reach it", crashed, StringComparison.Ordinal);
+        Assert.Contains("the faults of the network do not cover n4", _page.Get<PageMessages>().Shown[^1].Detail, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class SavedClicksTests
 
         ProposalAnswer written = await state.Group.ProposeAsync(KeyValueCommand.Set("x", "1"));
         await state.Group.CrashAsync(written.Leader);
-        await new GroupActions(state).BringBackAsync();
+        await new GroupActions(state, new PageMessages()).BringBackAsync();
 
         Assert.Matches("(?s)set: { key: x.*crash: leader(?!.*heal).*restart: L", (await ScenarioSaver.SaveAsync(lab, "default")).Text);
     }

@@ -73,7 +73,7 @@ public sealed class SharedTimeTests : IAsyncLifetime
     {
         await ElectAsync();
         DashboardState browser = BrowserAt("");
-        GroupActions actions = new(browser);
+        GroupActions actions = new(browser, new PageMessages());
         Task showing = action switch
         {
             nameof(GroupActions.CrashLeaderAsync) => actions.CrashLeaderAsync(),
@@ -110,7 +110,7 @@ public sealed class SharedTimeTests : IAsyncLifetime
         await AssertTimeRunsAsync();
     }
 
-    private GroupActions ActionsOf(string group) => new(BrowserAt($"?group={group}"));
+    private GroupActions ActionsOf(string group) => new(BrowserAt($"?group={group}"), new PageMessages());
 
     private DashboardState BrowserAt(string query) =>
         new(_lab, new GroupWatches(_lab, TimeProvider.System), new GroupActivities(_lab, TimeProvider.System), new FakeAddress(query));

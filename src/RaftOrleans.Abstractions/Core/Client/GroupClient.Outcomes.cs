@@ -62,6 +62,18 @@ internal sealed partial class GroupClient
                 + $"n{shape.Nodes}{string.Concat(shape.Vacant.Select(static number => $", without n{number}"))}");
     }
 
+    /// <summary>Ends the calls that have a token as if their time were up, for a caller with a clock of its own.</summary>
+    /// <returns>False if there is none. A call to a single node does not wait here.</returns>
+    public bool ExpireCallsOf(CancellationToken cancellationToken)
+    {
+        lock (_lock)
+        {
+            PendingCall[] calls = [.. _open.Where(call => call.Cancellation.Token == cancellationToken)];
+            Array.ForEach(calls, Expire);
+            return calls.Length > 0;
+        }
+    }
+
     /// <summary>The group's size or limits may have changed.</summary>
     public void Forget() => _shape = null;
 

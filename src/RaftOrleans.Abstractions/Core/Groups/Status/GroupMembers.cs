@@ -29,6 +29,13 @@ public static class GroupMembers
         return status.Nodes.Where(node => node.Health == NodeHealth.Running && members.IsVoter(node.Id));
     }
 
+    /// <summary>How many members a group has, and how many of them run. Lists of groups count no other node.</summary>
+    internal static (int Members, int Running) Count(GroupStatus status)
+    {
+        NodeId[] members = [.. Of(status.Nodes).All];
+        return (members.Length, status.Nodes.Count(node => node.Health == NodeHealth.Running && members.Contains(node.Id)));
+    }
+
     /// <summary>Why no node can be elected, such as <c>only 1 of 3 voters is running</c>; null where enough run.</summary>
     public static string? WhyNoMajority(GroupStatus status)
     {
@@ -96,7 +103,7 @@ public static class ReplacedNode
         bool votes = !ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next).Voters.IsEmpty;
         try
         {
-            await ChangeAsync(lab, group, next, members => ChangeFor(members, next), TimeLeft, cancellation);
+            await ChangeAsync(lab, group, next, TimeLeft, cancellation);
         }
         catch (LabException failure)
         {
@@ -129,13 +136,8 @@ public static class ReplacedNode
 
     /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>
     /// <remarks>The control of a silo makes the same change by itself, unless it runs an earlier version. The earlier incarnation is then no longer found.</remarks>
-    internal static async Task ChangeAsync(
-        ILab lab,
-        ILabGroup group,
-        NodeId next,
-        Func<Membership, MembershipChange> changeOf,
-        Func<TimeSpan> left,
-        CancellationToken cancellation)
+    private static async Task ChangeAsync(
+        ILab lab, ILabGroup group, NodeId next, Func<TimeSpan> left, CancellationToken cancellation)
     {
         LabException? refusal = null;
         bool isDone = await lab.WaitUntilAsync(
@@ -145,7 +147,7 @@ public static class ReplacedNode
                 try
                 {
                     await (members.Contains(next) ? Task.CompletedTask
-                        : group.ChangeMembershipAsync(changeOf(members), left(), cancellation));
+                        : group.ChangeMembershipAsync(ChangeFor(members, next), left(), cancellation));
                     return true;
                 }
                 catch (LabException refused) when (refused.Reason is LabFailure.Conflict or LabFailure.NotFound)
