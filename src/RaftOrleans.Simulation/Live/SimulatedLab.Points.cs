@@ -5,6 +5,9 @@ public sealed partial class SimulatedLab
 {
     private Violation? _verdict;
 
+    /// <summary>The group of the search's run with which the world began, or null. Another group may take its name.</summary>
+    private SimulatedGroup? _searched;
+
     /// <summary>The point of the run just now. Only in a turn, or when the world reports a step.</summary>
     internal RunPoint Point => new(_world.Events, _recorded.Count, _world.Now);
 
@@ -33,7 +36,7 @@ public sealed partial class SimulatedLab
     /// <summary>Only in a turn. A user's command before the verdict's moment has made this another run.</summary>
     internal IReadOnlyList<Violation> ViolationsOf(SimulatedGroup group) =>
         _verdict is { } verdict && _world.Now >= verdict.Time && _recorded.TrueForAll(command => command.At >= verdict.Time)
-            && group.Settings.Name == GroupSpecification.DefaultName && group.Violations.All(seen => seen.Property != verdict.Property)
+            && group == _searched && group.Violations.All(seen => seen.Property != verdict.Property)
             ? [.. group.Violations, verdict]
             : [.. group.Violations];
 

@@ -194,7 +194,7 @@ public sealed partial class SimulatedLab
         {
             SearchWorld begun = SearchWorld.Begin(search, new SearchObserver { AtBegin = Observe });
             CommandRunner runner = new(begun.World, Machines) { Prepare = Observe };
-            runner.Adopt(begun.Group, search.StateMachine);
+            runner.Adopt(_searched = begun.Group, search.StateMachine);
             return (begun.World, runner);
         }
 

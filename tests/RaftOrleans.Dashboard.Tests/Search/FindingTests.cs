@@ -42,4 +42,18 @@ public sealed class FindingTests
             Assert.InRange(kinds.Count, 20, 1_000);
         }
     }
+
+    [Fact]
+    public async Task A_group_that_takes_the_name_of_the_found_one_does_not_take_its_verdict()
+    {
+        SearchFinding finding = (await new KnownFindings(_runs, new KeptFiles()).FindAsync(BrokenRule.Find("read-confirmed-too-early")!))!;
+        await using OpenedWorld world = await new RunOpener(_runs, new StateMachineRegistry()).OpenAsync(finding.Address);
+        ILabGroup group = world.Lab.Group("default");
+        Assert.Equal([finding.Violation], await group.GetViolationsAsync());
+
+        await world.Lab.DeleteGroupAsync("default");
+        await world.Lab.CreateGroupAsync(new GroupSpecification { Name = "default" });
+
+        Assert.Empty(await group.GetViolationsAsync());
+    }
 }
