@@ -47,7 +47,7 @@ public static partial class GroupTexts
     public static string Amount(string option, string text) => LargeNumber().Replace(text, match =>
     {
         long number = long.Parse(match.Groups["number"].Value);
-        return (option.Contains("Bytes", StringComparison.Ordinal), long.TrailingZeroCount(number)) switch
+        return (ValueText.CountsBytes(option), long.TrailingZeroCount(number)) switch
         {
             (true, >= 30) => $"{number >> 30} GiB",
             (true, >= 20) => $"{number >> 20} MiB",

@@ -65,12 +65,12 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
     public static readonly SettingFormat Fsync = new(FsyncText.Allowed, static text => FsyncText.TryParse(text) ?? throw new FormatException());
 
     /// <summary>The format of a setting: its own, or that of its type.</summary>
-    public static SettingFormat Of(Type type, SettingAttribute about)
+    public static SettingFormat Of(string key, Type type, SettingAttribute about)
     {
         Type plain = Nullable.GetUnderlyingType(type) ?? type;
         SettingFormat format = about.Format is { } name ? (SettingFormat)typeof(SettingFormat).GetField(name)!.GetValue(null)!
             : plain.IsEnum ? new(List(Enum.GetNames(plain)), text => Enum.Parse(plain, Word(text, Enum.GetNames(plain))))
-            : Plain(plain);
+            : Plain(key, plain);
         string? allowed = about.Allowed ?? (about.Range is { } range && plain != typeof(TimeSpan) ? $"a number, {range}" : null);
         return allowed is null ? format : format with { Allowed = allowed };
     }
@@ -86,9 +86,9 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
     public static string Word(string text, IEnumerable<string> words) =>
         words.FirstOrDefault(word => IsWord(text, word)) ?? throw new FormatException();
 
-    private static SettingFormat Plain(Type type) => type == typeof(string)
+    private static SettingFormat Plain(string key, Type type) => type == typeof(string)
         ? Text("any text", static _ => true)
-        : new(ValueText.Allowed(type), text => ValueText.Parse(type, text) ?? throw new FormatException());
+        : new(ValueText.Allowed(type), text => ValueText.Parse(key, type, text) ?? throw new FormatException());
 
     private static bool IsWord(string text, string word) => text.Equals(word, StringComparison.OrdinalIgnoreCase);
 

@@ -124,7 +124,7 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
             return fallback;
         }
 
-        SettingFormat format = SettingFormat.Of(type, about);
+        SettingFormat format = SettingFormat.Of(key, type, about);
         string allowed = format.Allowed;
         try
         {

@@ -35,7 +35,8 @@ internal static partial class SettingsPage
         SettingAttribute about = setting.About;
         Type type = setting.Property.PropertyType;
         string allowed = type == typeof(TimeSpan) && about.Range is { } range ? range
-            : AllowedByApi(setting) ?? SettingFormat.Of(setting.About.IsList ? type.GenericTypeArguments[0] : type, about).Allowed;
+            : AllowedByApi(setting)
+                ?? SettingFormat.Of(setting.Key, setting.About.IsList ? type.GenericTypeArguments[0] : type, about).Allowed;
         string key = about.IsList ? $"{setting.Key}:0" : setting.Key;
         return $"| `{key}` | {about.Default ?? Format(setting.Property.GetValue(setting.Owner))} | {allowed.Replace("<", "\\<")} | {about.Meaning} |\n";
     }

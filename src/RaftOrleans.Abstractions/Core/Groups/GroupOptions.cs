@@ -67,7 +67,7 @@ public static class GroupOptions
     {
         PropertyInfo property = Array.Find(Properties, known => known.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw Invalid($"there is no option '{name}'; {Spelling.Advice(name, Names)}");
-        object value = ValueText.Parse(property.PropertyType, text)
+        object value = ValueText.Parse(property.Name, property.PropertyType, text)
             ?? throw Invalid($"{property.Name} is '{text}'; it must be {Allowed(property, options)}{Example(property.PropertyType)}");
         return Set(options, property, value);
     }

@@ -21,7 +21,7 @@ internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value
                 continue;
             }
 
-            object? value = ValueText.Parse(option.PropertyType, text);
+            object? value = ValueText.Parse(option.Name, option.PropertyType, text);
             if (value is null)
             {
                 errors.Add($"{section.Path}:{option.Name} is '{text}'; it must be {ValueText.Allowed(option.PropertyType)}");

@@ -7,12 +7,13 @@ internal static class ScenarioOptions
     [
         .. GroupOptions.Properties.Select(property => new YamlMapField(
             ScenarioGrammar.Camel(property.Name),
-            ShapeOf(property.PropertyType),
+            ShapeOf(property.Name, property.PropertyType),
             $"RaftOptions.{property.Name}; default {GroupOptions.Format(property.GetValue(RaftOptions.Default)!)}.")),
     ];
 
-    private static YamlTextShape ShapeOf(Type type) =>
-        type == typeof(bool) ? YamlTextShape.Flag()
+    private static YamlTextShape ShapeOf(string name, Type type) =>
+        ValueText.CountsBytes(name) ? YamlTextShape.WholeBytes(type == typeof(int) ? int.MaxValue : long.MaxValue)
+        : type == typeof(bool) ? YamlTextShape.Flag()
         : type == typeof(TimeSpan) ? YamlTextShape.Duration(TimeSpan.Zero, TimeSpan.MaxValue)
         : type == typeof(int) ? YamlTextShape.Whole(0, int.MaxValue)
         : type == typeof(long) ? YamlTextShape.Whole(0, long.MaxValue)

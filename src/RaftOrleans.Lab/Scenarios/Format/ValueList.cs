@@ -8,6 +8,27 @@ internal static partial class ValueList
     /// <summary>In <c>500,1s</c>, the first number cannot mean seconds. In <c>2,1s</c> it can.</summary>
     private const int LeastOfSmallerUnit = 10;
 
+    /// <summary>Splits a typed list at its commas.</summary>
+    /// <exception cref="LabException">A comma may also group the digits of a number, as in <c>10,000</c> or <c>2,500</c>.</exception>
+    public static string[] Split(string names, string list, IReadOnlyList<string> parameters)
+    {
+        string[] values = list.Split(',');
+        string joined = GroupedDigits().Replace(list, static number => number.Value.Replace(",", "", StringComparison.Ordinal));
+        bool hasPaddedPart = GroupedDigits().Matches(list).Any(static number => number.Value.Contains(",0", StringComparison.Ordinal));
+        if (hasPaddedPart || (values.Length == 2 && joined != list && IsOneValue()))
+        {
+            throw new LabException(
+                LabFailure.Invalid,
+                $"{names} is '{list}', in which a comma may group digits or separate values; "
+                + $"write '{joined}' or '{string.Join(", ", values)}'");
+        }
+
+        return values;
+
+        bool IsOneValue() => !names.Contains('/', StringComparison.Ordinal)
+            && ((YamlTextShape)ScenarioSetting.Find(names.Trim(), parameters).Field.Shape).Read(list) == joined.Trim();
+    }
+
     /// <exception cref="LabException">A value is invalid, or the list can be read in two ways.</exception>
     public static SettingValue[] Read(ScenarioSetting setting, IEnumerable<string> texts)
     {
@@ -66,4 +87,7 @@ internal static partial class ValueList
 
     [GeneratedRegex(@"^(?<number>-?[0-9]*\.?[0-9]+) ?(?<unit>[A-Za-z%/]*)$", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Amount();
+
+    [GeneratedRegex(@"(?<![0-9.])[1-9][0-9]{0,2}(,[0-9]{3})+(?![0-9])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex GroupedDigits();
 }

@@ -9,6 +9,7 @@ namespace RaftOrleans.Lab;
 internal sealed class YamlTextShape(string allowed, Func<string, string?> read, Func<JsonObject> schema) : Shape
 {
     private const string Digits = "[0-9]*\\.?[0-9]+";
+    private const string GroupedDigits = "[1-9][0-9]{0,2}(,[0-9]{3})+";
 
     public override string Allowed => allowed;
 
@@ -56,7 +57,12 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
     public static YamlTextShape Whole(long least, long most) => new(
         most == long.MaxValue ? $"a whole number from {least}" : $"a whole number from {least} to {most}",
         text => ValueText.Amount(text) is { } number && number >= least && number <= most ? GroupOptions.Format(number) : null,
-        () => InRange(ParameterOr(null, "integer"), least, most));
+        () => InRange(ParameterOr(GroupedDigits, "integer"), least, most));
+
+    public static YamlTextShape WholeBytes(long most) => new(
+        $"a whole number of bytes{(most == long.MaxValue ? "" : $" up to {most}")}, such as 4096 or 64 MiB",
+        text => ValueText.WholeBytes(text) is >= 0 and var bytes && bytes <= most ? GroupOptions.Format(bytes) : null,
+        () => InRange(ParameterOr($"{GroupedDigits}|{Digits} ?([kKmMgG][iI]?)?[bB]", "integer"), 0, most));
 
     public static YamlTextShape Share() => Number(0, 1);
 

@@ -46,9 +46,16 @@ internal sealed record Variation(IReadOnlyList<ScenarioSetting> Settings, IReadO
     }
 
     /// <summary>Reads <c>nodes=3,5</c>; null for text of another form.</summary>
-    /// <exception cref="LabException">A name or a value is invalid.</exception>
-    public static Variation? Parse(string text, IReadOnlyList<string> parameters) =>
-        text.Split('=', 2) is [{ Length: > 0 } names, var values] ? Read(names, values.Split(','), parameters) : null;
+    /// <exception cref="LabException">A name or a value is invalid, or the list can be read in two ways.</exception>
+    public static Variation? Parse(string text, IReadOnlyList<string> parameters)
+    {
+        if (text.Split('=', 2) is not [{ Length: > 0 } names, var values])
+        {
+            return null;
+        }
+
+        return Read(names, ValueList.Split(names, values, parameters), parameters);
+    }
 
     /// <param name="names">A setting, or several with slashes between them. The values then have slashes too.</param>
     /// <exception cref="LabException">A name or a value is invalid.</exception>
