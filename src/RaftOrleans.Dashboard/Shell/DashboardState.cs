@@ -80,6 +80,14 @@ public sealed class DashboardState : IDisposable
     /// <summary>Cancelled when the browser leaves.</summary>
     public CancellationToken Left => _left.Token;
 
+    internal bool WantsLesson => AddressValues.Flag(GetParameter(LessonView.Parameter)) == true;
+
+    /// <summary>Tells this browser from the others that share a limit of the host.</summary>
+    internal Guid Browser { get; } = Guid.NewGuid();
+
+    /// <summary>Whether a running scenario owns the group, so that the page invites to no action.</summary>
+    internal bool IsOfScenario => Sample?.Status.IsOfScenario == true;
+
     /// <summary>The value of the address that the page names instead of showing anything; mostly null.</summary>
     internal WrongValue? Wrong { get; private set; }
 
@@ -93,7 +101,7 @@ public sealed class DashboardState : IDisposable
     internal bool IsGroupMissing => _watch?.IsMissing == true;
 
     /// <summary>Whether the Cluster page shows a group whose time the user has stopped, so that a step is the main thing to do.</summary>
-    internal bool IsStepping => View == PanelList.Cluster && Sample is { Speed: 0 } && !LiveScenario.IsGroupOfRun(GroupName);
+    internal bool IsStepping => View == PanelList.Cluster && Sample is { Speed: 0 } && !IsOfScenario;
 
     /// <summary>The parameters with the changes that the browser has not reported yet.</summary>
     private NameValueCollection LatestParameters => _address.LatestQuery == _address.Query ? _parameters : HttpUtility.ParseQueryString(_address.LatestQuery);

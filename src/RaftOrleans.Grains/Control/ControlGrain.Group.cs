@@ -162,6 +162,7 @@ internal sealed partial class ControlGrain
         return new GroupStatus(_name, _clock.Now, [.. _areClocksHeld && !_clock.IsHeld ? nodes.Select(WithTimeLeft) : nodes])
         {
             IsHeld = _clock.IsHeld,
+            IsOfScenario = group.IsTemporary,
             Life = State.History.Life,
             StateMachine = group.StateMachine,
             NumberedNodes = group.NumberedNodes,

@@ -347,8 +347,9 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         return _runner.MachineOf(group);
     }
 
-    /// <summary>Only in a turn.</summary>
-    internal bool HasNumberedNodes(string group) => _runner.HasNumberedNodes(group);
+    /// <summary>Only in a turn. No scenario moves the groups of an opened run any more.</summary>
+    internal (bool NumberedNodes, bool IsOfScenario) FlagsOf(string group) =>
+        (_runner.HasNumberedNodes(group), _runner.IsTemporary(group) && !IsOpened);
 
     /// <summary>A group's events. Only in a turn.</summary>
     internal EventFeed FeedOf(string group)

@@ -35,14 +35,16 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
         return StatusOf(group, messages: null);
     });
 
-    public ValueTask<bool> HasNumberedNodesAsync(CancellationToken cancellationToken) => new(InTurnAsync(_ => lab.HasNumberedNodes(name)));
+    public ValueTask<bool> HasNumberedNodesAsync(CancellationToken cancellationToken) =>
+        new(InTurnAsync(_ => lab.FlagsOf(name).NumberedNodes));
 
     private GroupStatus StatusOf(SimulatedGroup group, LatestMessages? messages) =>
         new(name, lab.Now, [.. group.Nodes.Select(node => StatusOf(node, messages))])
         {
             StateMachine = lab.MachineOf(name),
-            NumberedNodes = lab.HasNumberedNodes(name),
+            NumberedNodes = lab.FlagsOf(name).NumberedNodes,
             Variant = group.Settings.Options.Variant,
+            IsOfScenario = lab.FlagsOf(name).IsOfScenario,
             Life = lab.FeedOf(name).Life,
             Rewinds = lab.Rewinds,
         };

@@ -6,6 +6,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
     private readonly Dictionary<string, SimulatedGroup> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _machines = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _numbered = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _temporary = new(StringComparer.Ordinal);
 
     /// <summary>Called with a new group before its nodes start.</summary>
     public Action<SimulatedGroup>? Prepare { get; set; }
@@ -22,6 +23,8 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
     public string MachineOf(string group) => _machines[group];
 
     public bool HasNumberedNodes(string group) => _numbered.Contains(group);
+
+    public bool IsTemporary(string group) => _temporary.Contains(group);
 
     /// <param name="command">The command; its group and nodes must exist.</param>
     /// <param name="proposed">Gets the answer to a proposal.</param>
@@ -46,6 +49,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
                 _groups.Remove(command.Group);
                 _machines.Remove(command.Group);
                 _numbered.Remove(command.Group);
+                _temporary.Remove(command.Group);
                 break;
             case WorldCommand.Propose propose:
                 group.Propose(new NodeId(propose.Node), propose.Command, proposed ?? (static _ => { }));
@@ -135,6 +139,11 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
         if (_groups.ContainsKey(specification.Name))
         {
             throw new ArgumentException($"the group '{specification.Name}' exists already", nameof(specification));
+        }
+
+        if (specification.IsTemporary)
+        {
+            _temporary.Add(specification.Name);
         }
 
         SimulatedGroupSettings settings = new()

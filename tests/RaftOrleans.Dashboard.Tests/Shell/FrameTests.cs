@@ -61,7 +61,7 @@ public sealed class FrameTests : DashboardTest
     {
         await OpenAsync("");
         await Page.SetViewportSizeAsync(390, 844);
-        await Host.Lab.CreateGroupAsync(new() { Name = "scenario-leader-crash-00001a", Nodes = 5 });
+        (_, Func<Task> end) = StartScenario();
 
         LocatorBoundingBoxResult notice = (await Page.Locator(".scenario-notice").BoundingBoxAsync())!;
 
@@ -70,27 +70,45 @@ public sealed class FrameTests : DashboardTest
         {
             Assert.True(notice.Y + notice.Height <= (await Page.Locator(part).BoundingBoxAsync())!.Y, $"the notice covers {part}");
         }
+
+        await end();
     }
 
     [BrowserFact]
     public async Task A_scenario_on_the_host_is_announced_shown_and_said_to_have_ended()
     {
-        GroupSpecification run = new() { Name = "scenario-leader-crash-00001a", Nodes = 5 };
+        GroupSpecification own = new() { Name = "scenario-mine-facade", Nodes = 5 };
         await OpenAsync("");
-        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-mine" });
-        await Host.Lab.CreateGroupAsync(run);
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Watch the scenario leader-crash-00001a" }).ClickAsync();
+        await Host.Lab.CreateGroupAsync(own);
+        (string group, Func<Task> end) = StartScenario();
+        await Page.GetByRole(AriaRole.Link, new() { Name = $"Watch the scenario {group["scenario-".Length..]}" }).ClickAsync();
         await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
         await Assertions.Expect(Page.Locator(".scenario-notice")).ToHaveCountAsync(0);
 
-        await Host.Lab.DeleteGroupAsync(run.Name);
+        await end();
         await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("This scenario run has ended");
         await Assertions.Expect(Page.Locator(".toast")).ToHaveCountAsync(0);
 
         await VisitAsync("?view=cluster&group=scenario-early-00001b");
         await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("--step, which waits at each stop, or --keep");
-        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-early-00001b" });
+        await Host.Lab.CreateGroupAsync(own with { Name = "scenario-early-00001b" });
         await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
+    }
+
+    /// <summary>Starts a scenario on the host, which waits at its only stop until it is ended.</summary>
+    private (string Group, Func<Task> End) StartScenario()
+    {
+        TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Scenario scenario = ScenarioFile.Parse("{ group: { nodes: 5 }, steps: [{ wait: 1ms, say: Look., stop: a }] }", "waiting.yaml");
+        LiveScenario run = new(Host.Lab, scenario, new() { AtStop = (_, _) => ended.Task });
+        Task running = Task.Run(() => run.RunAsync(CancellationToken.None));
+        return (run.Group, EndAsync);
+
+        Task EndAsync()
+        {
+            ended.SetResult();
+            return running;
+        }
     }
 
     private sealed class Unchanged : RaftVariant

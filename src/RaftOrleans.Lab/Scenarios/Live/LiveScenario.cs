@@ -12,8 +12,9 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
     /// <summary>Silos and consoles choose names without asking each other.</summary>
     public string Group { get; } = $"{GroupSpecification.ScenarioPrefix}{scenario.Name}-{Random.Shared.Next(1 << 24):x6}";
 
-    /// <summary>Whether a name has the form of <see cref="Group"/>. A user may call a group <c>scenario-mine</c>.</summary>
-    internal static bool IsGroupOfRun(string name) => name.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)
+    /// <summary>Whether a name has the form of <see cref="Group"/>.</summary>
+    /// <remarks>Only the status of a group says whether it is a scenario's. A deleted group has nothing but its name.</remarks>
+    internal static bool IsNameOfRun(string name) => name.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)
         && name.Split('-') is [_, _, .., { Length: 6 } number] && number.All(char.IsAsciiHexDigitLower);
 
     /// <summary>Called when the lab has accepted the scenario, with the address of a silo's dashboard or null.</summary>
@@ -42,7 +43,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             bool traces = options.RecordsAll || scenario.IsByHand;
             await using IRunWatch? watch = lab is IRealTimeLab real ? await real.WatchRunAsync(Group, traces, cancellation) : null;
             (run == 1 ? Started : null)?.Invoke(watch?.Dashboard);
-            Scenario leased = scenario with { Group = scenario.Group with { IsTemporary = watch is not null } };
+            Scenario leased = scenario with { Group = scenario.Group with { IsTemporary = true } };
             ScenarioRun attempt = new(lab, leased, options with { Group = Group, KeepGroup = true }, cancellation) { Watch = watch };
             bool mustDelete = true;
             try

@@ -30,8 +30,13 @@ public sealed record GroupStatus(string Group, TimeSpan Time, IReadOnlyList<Node
     /// <summary>How often its simulated world was rewound. Each time, a part of its past has been undone.</summary>
     internal int Rewinds { get; init; }
 
+    /// <inheritdoc cref="GroupSpecification.IsTemporary"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsOfScenario { get; init; }
+
     /// <summary>Explains a wait for a held group; otherwise null.</summary>
-    internal string? HoldNotice => (IsHeld, Group.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)) switch
+    internal string? HoldNotice => (IsHeld, IsOfScenario) switch
     {
         (false, _) => null,
         (_, true) => "the group is held (its scenario moves it; after the scenario, `raft resume-world` lets it run)",
