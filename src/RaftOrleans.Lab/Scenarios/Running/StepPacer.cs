@@ -26,8 +26,14 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
     public async Task WaitAtStopAsync(
         ScenarioStep step, ScenarioStop? stop, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
     {
-        if (wait is null || stop is null)
+        if (wait is null)
         {
+            return;
+        }
+
+        if (stop is null)
+        {
+            await HoldClocksAsync(LeadsToStopAtOnce(step));
             return;
         }
 
@@ -72,9 +78,9 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
         _hasMovedLeader &= step.Action?.Faults.Any() != true;
     }
 
-    /// <summary>On a busy host, a crash takes longer than the election about which the next stop asks. So the clocks stay held.</summary>
+    /// <summary>On a busy host, a crash takes longer than the election about which the next stop asks. So the clocks are held.</summary>
     private bool LeadsToStopAtOnce(ScenarioStep step) =>
         step.Action is ScenarioAction.Process { Kind: ProcessAction.Crash or ProcessAction.Pause }
-        && run.Scenario.Steps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1)
-            is { Stop: not null, When: null, At: null };
+        && run.Scenario.Steps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1) is { When: null, At: null } next
+        && (next.Stop is not null || LeadsToStopAtOnce(next));
 }
