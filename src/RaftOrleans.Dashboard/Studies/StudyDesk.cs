@@ -17,12 +17,14 @@ internal sealed class StudyDesk(ILab host, ScenarioPlays plays, KeptFiles files,
 
     public StudyPlay? Play { get; private set; }
 
-    /// <summary>Replaces the study and its result. If the user has edited its text, it asks first.</summary>
-    /// <returns>False if the user keeps the edited text.</returns>
+    /// <summary>Replaces the study and its result. It asks first if the user would lose typed text or runs.</summary>
+    /// <returns>False if the user keeps them.</returns>
     public async Task<bool> OpenAsync(string fileName, string text)
     {
-        StudyForm? shown = Form ?? (await _tab.ReadAsync())?.Form;
-        if (shown is { IsEdited: true } && !await dialogs.AskAsync(StudyTexts.Title, StudyTexts.DiscardQuestion(shown.FileName)))
+        SavedStudy? saved = Form is null ? await _tab.ReadAsync() : null;
+        bool hasRuns = Play is { IsRunning: true } or { Finished: > 0 } || saved is { Rows: [_, ..] };
+        if ((Form ?? saved?.Form) is { } shown && (shown.IsEdited || hasRuns)
+            && !await dialogs.AskAsync(StudyTexts.Title, StudyTexts.DiscardQuestion(shown, hasRuns)))
         {
             return false;
         }

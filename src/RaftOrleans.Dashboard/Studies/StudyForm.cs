@@ -21,8 +21,8 @@ internal sealed record StudyForm
 
     public bool IsOnHost { get; set; }
 
-    /// <summary>A browser ends the lines of a text field in its own way.</summary>
-    internal bool IsEdited => Text.ReplaceLineEndings() != OpenedText.ReplaceLineEndings();
+    /// <summary>Whether the user has typed in a field. A browser ends the lines of a text field in its own way.</summary>
+    internal bool IsEdited => Text.ReplaceLineEndings() != OpenedText.ReplaceLineEndings() || !string.IsNullOrWhiteSpace(Vary + Runs);
 
     /// <exception cref="ScenarioFormatException">The text is no scenario.</exception>
     /// <exception cref="LabException">The study is invalid or too large.</exception>

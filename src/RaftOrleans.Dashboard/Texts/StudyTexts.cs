@@ -21,7 +21,12 @@ internal static class StudyTexts
 
     public static string BadRuns(string text) => $"{Runs} is '{text}'; it must be a whole number from 1 to {ScenarioStudy.MaxRuns:N0}.";
 
-    public static string DiscardQuestion(string file) => $"You have edited {file}. Discard your changes?";
+    internal static string DiscardQuestion(StudyForm form, bool hasRuns) => (form.IsEdited, hasRuns) switch
+    {
+        (true, true) => $"You have edited and run {form.FileName}. Discard your changes and its runs?",
+        (true, false) => $"You have edited {form.FileName}. Discard your changes?",
+        _ => $"You have run {form.FileName}. Discard its runs?",
+    };
 
     public static string BadVary(string text) => $"'{text}' must be a name and its values, for example nodes=3,5,7.";
 }
