@@ -5,17 +5,10 @@ internal static class QuorumCheck
 {
     /// <returns>Null for standard Raft.</returns>
     /// <inheritdoc cref="VariantOptions.Asking" path="/exception"/>
-    public static QuorumProof? Decide(Invocation run, string? name, IReadOnlyList<int>? sizes)
-    {
-        if (KnownVariants.Find(name) is not { } variant)
-        {
-            return null;
-        }
+    public static QuorumProof? Decide(Invocation run, string? name, IReadOnlyList<int>? sizes) =>
+        VariantOptions.Asking(name, () => VariantUse.Decide(name, sizes, words => Tell(run, words)));
 
-        QuorumProof proof = VariantOptions.Asking(name, () => QuorumProof.Of(variant, sizes));
-        run.Narration.Wrapped(Terminal.Clean(VerdictWords.Of(variant, proof)));
-        return proof;
-    }
+    public static void Tell(Invocation run, string decided) => run.Narration.Wrapped(Terminal.Clean(decided));
 
     /// <summary>Ends a command whose quorums are unsafe.</summary>
     /// <param name="directory">Gets the scenario if the user has named no file; null for no scenario then.</param>
@@ -35,7 +28,7 @@ internal static class QuorumCheck
             return;
         }
 
-        scenario.Save(run, path, GapScenario.Find(gap, variant) ?? throw CommandException.Failed(
-            $"{path} was not written, because the variant's other hooks or an earlier membership keep these sets from acting"));
+        scenario.Save(run, path, GapScenario.Find(gap, variant)
+            ?? throw CommandException.Failed($"{path} was not written, because {GapScenario.WhyNone}"));
     }
 }

@@ -120,17 +120,23 @@ internal sealed class SearchCommands : ICommandGroup
             throw CommandException.Usage("--break applies only to the built-in node, so it cannot be combined with --node");
         }
 
-        QuorumProof? proof = QuorumCheck.Decide(run, options.Variant, SearchAccount.SizesToDecide(options));
-        return Task.FromResult(proof?.Gap is not null && !options.KeepsGoing
-            ? QuorumCheck.Fail(run, _scenario, options.Variant!, proof, directory)
-            : Search(run, options, proof, nodes, cancellation));
+        GuestSearch? guests = nodes is null ? null : new GuestSearch(nodes);
+        FuzzRun fuzz = VariantOptions.Asking(options.Variant, () => FuzzRun.Of(
+            options, decided => QuorumCheck.Tell(run, decided), () => Sample(run, options, guests, cancellation)));
+        return Task.FromResult(fuzz.Account is null
+            ? QuorumCheck.Fail(run, _scenario, options.Variant!, fuzz.Proof!, directory)
+            : Report(run, fuzz, nodes, guests, cancellation));
     }
 
-    private int Search(Invocation run, SwarmSearchOptions options, QuorumProof? proof, NodePool? nodes, CancellationToken cancellation)
+    private static SwarmReport Sample(Invocation run, SwarmSearchOptions seeds, GuestSearch? guests, CancellationToken cancellation) =>
+        SearchTeller.Searching(run.Terminal, seeds, progress => guests is null
+            ? SwarmSearch.Run(seeds, progress, cancellation)
+            : guests.Run(seeds, progress, cancellation));
+
+    private int Report(Invocation run, FuzzRun fuzz, NodePool? nodes, GuestSearch? guests, CancellationToken cancellation)
     {
         (int shrinkRuns, RunFiles files) = (ShrinkRuns(run), new RunFiles(run.Get(_report), null));
-        GuestSearch? guests = nodes is null ? null : new GuestSearch(nodes);
-        SwarmReport report = Run(options);
+        (SwarmSearchOptions options, SwarmReport report, QuorumProof? proof) = (fuzz.Account!.Options, fuzz.Account.Report, fuzz.Proof);
         GuestTeller.Announce(run.Narration, guests is null ? [] : report.Failures);
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
         List<(GuestExplanation? Guest, string File)> explained = [];
@@ -160,13 +166,14 @@ internal sealed class SearchCommands : ICommandGroup
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
-        return report.Failures.Count > 0 || proof?.Gap is not null ? ExitCode.Failed
-            : new SearchAccount(options, report).WhyNoVerdict is null ? ExitCode.Done
-            : ExitCode.Unknown;
+        return fuzz.Verdict switch
+        {
+            SearchVerdict.Violated => ExitCode.Failed,
+            SearchVerdict.Holds => ExitCode.Done,
+            _ => ExitCode.Unknown,
+        };
 
-        SwarmReport Run(SwarmSearchOptions seeds) => SearchTeller.Searching(run.Terminal, seeds, progress => guests is null
-            ? VariantOptions.Asking(seeds.Variant, () => SwarmSearch.Run(seeds, progress, cancellation))
-            : guests.Run(seeds, progress, cancellation));
+        SwarmReport Run(SwarmSearchOptions seeds) => VariantOptions.Asking(seeds.Variant, () => Sample(run, seeds, guests, cancellation));
     }
 
     private Task<int> ReplayAsync(Invocation run, CancellationToken cancellation)

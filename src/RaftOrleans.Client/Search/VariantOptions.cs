@@ -88,30 +88,20 @@ internal static class VariantOptions
 
         try
         {
-            T result = work();
-            RequireUsable(variant);
-            return result;
+            return VariantUse.Asking(name, work);
+        }
+        catch (LabException missing) when (variant.LoadFailure is not null)
+        {
+            throw CommandException.Usage(missing.Message);
         }
         catch (InvalidOperationException failure)
         {
-            RequireUsable(variant);
             throw CommandException.Failed(failure.Message);
         }
     }
 
     /// <exception cref="CommandException">A part of its code has turned out to be missing, or no run of it can be repeated.</exception>
-    public static void RequireUsable(CheckedVariant variant)
-    {
-        if (variant.LoadFailure is { } missing)
-        {
-            throw CommandException.Usage(VariantFiles.Failure(variant.File ?? variant.Class, missing).Message);
-        }
-
-        if (variant.Wavering is { } failure)
-        {
-            throw CommandException.Failed(failure.Message);
-        }
-    }
+    public static void RequireUsable(CheckedVariant variant) => Asking(variant.Name, static () => true);
 
     /// <summary>At the prompt, the variants of earlier commands are still loaded.</summary>
     /// <exception cref="CommandException">The command names a file, and the variant is from another.</exception>

@@ -8,6 +8,9 @@ internal sealed record SearchSummary(SearchVerdict Verdict, string Conclusion, s
     /// <summary>The file of the failing run, or null.</summary>
     public string? Run { get; init; }
 
+    /// <summary>Whether the failing run is still as it was found, and has to be made smaller.</summary>
+    public bool IsWhole { get; init; }
+
     /// <summary>The file of a scenario in which unsafe quorums do harm, or null.</summary>
     public string? Scenario { get; init; }
 
@@ -17,23 +20,16 @@ internal sealed record SearchSummary(SearchVerdict Verdict, string Conclusion, s
     public static SearchSummary Search(SearchForm form, int cores, Action<SwarmProgress> progress, CancellationToken stop)
     {
         SwarmSearchOptions options = form.ToOptions() with { Cores = cores, IsQuiet = true };
-        if (KnownVariants.Find(options.Variant) is not { } variant)
+        List<string> decided = [];
+        FuzzRun fuzz = FuzzRun.Of(options, decided.Add, () => SwarmSearch.Run(options, progress, stop));
+        if (fuzz.Account is { } account)
         {
-            return Of(new SearchAccount(options, SwarmSearch.Run(options, progress, stop)), [], stop.IsCancellationRequested);
+            return Of(account, fuzz.Verdict, decided, stop.IsCancellationRequested);
         }
 
-        QuorumProof proof = QuorumProof.Of(variant, SearchAccount.SizesToDecide(options));
-        string quorums = VerdictWords.Of(variant, proof);
-        if (proof.Gap is { } gap)
-        {
-            FoundScenario? found = GapScenario.Find(gap, options.Variant!);
-            return new SearchSummary(SearchVerdict.Violated, quorums, [], null) { Scenario = found?.File.Write(found.Result, []) };
-        }
-
-        SwarmReport report = SwarmSearch.Run(options, progress, stop);
-        return (variant.LoadFailure ?? variant.Wavering?.Message) is { } unusable
-            ? throw new LabException(LabFailure.Invalid, unusable)
-            : Of(new SearchAccount(options, report), [quorums], stop.IsCancellationRequested);
+        return GapScenario.Find(fuzz.Proof!.Gap!, options.Variant!) is { } found
+            ? new SearchSummary(fuzz.Verdict, decided[0], [], null) { Scenario = found.File.Write(found.Result, []) }
+            : new SearchSummary(fuzz.Verdict, decided[0], [SearchTexts.NoLesson], null);
     }
 
     /// <summary>A search on one core that was ended from outside, so that only its progress is known.</summary>
@@ -43,33 +39,23 @@ internal sealed record SearchSummary(SearchVerdict Verdict, string Conclusion, s
         progress is null ? [] : [SearchAccount.Progress(progress)],
         form.Seed + (progress?.Runs - progress?.Failures ?? 0));
 
-    private static SearchSummary Of(SearchAccount account, string[] quorums, bool isStopped)
+    private static SearchSummary Of(SearchAccount account, SearchVerdict verdict, List<string> quorums, bool isStopped)
     {
         (SwarmSearchOptions options, SwarmReport report) = (account.Options, account.Report);
         string[] totals = [.. quorums, .. SearchAccount.Totals(report, options.Variant)];
         if (report.Failures is [var failure, ..])
         {
-            return new SearchSummary(SearchVerdict.Violated, SearchTexts.FoundIn(failure.Plan.Seed), totals, null)
+            return new SearchSummary(verdict, SearchTexts.FoundIn(failure.Plan.Seed), totals, null)
             {
                 Run = FailingRun.Of(failure, options.Broken).ToJson(),
+                IsWhole = true,
             };
         }
 
-        bool holds = !isStopped && options.Broken is null && account.WhyNoVerdict is null;
         return new SearchSummary(
-            holds ? SearchVerdict.Holds : SearchVerdict.None,
+            isStopped || options.Broken is not null ? SearchVerdict.None : verdict,
             isStopped ? SearchTexts.Stopped(options.Broken is not null) : account.Conclusion,
             [.. totals, account.Searched(), .. VerdictWords.Remarks(report.Coverage)],
             report.NextSeed);
     }
-}
-
-internal enum SearchVerdict
-{
-    /// <summary>The search was stopped, has covered too little, or has missed its bug.</summary>
-    None,
-
-    Holds,
-
-    Violated,
 }

@@ -45,6 +45,7 @@ public static class SearchTexts
     public const string CommandHint = "The equivalent terminal command";
     public const string Searching = "Searching";
     public const string Failed = "The search has failed";
+    internal const string NoLesson = $"there is no lesson, because {GapScenario.WhyNone}";
     public const string OnRing = "See it on the ring";
     public const string InMessages = "See its messages";
 

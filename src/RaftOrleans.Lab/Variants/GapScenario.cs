@@ -3,6 +3,9 @@ namespace RaftOrleans.Lab;
 /// <summary>Turns two quorums that do not meet into a scenario that fails with them, and holds with majorities.</summary>
 internal static class GapScenario
 {
+    /// <summary>Why <see cref="Find"/> has no result.</summary>
+    public const string WhyNone = "the variant's other hooks or an earlier membership keep these sets from acting";
+
     /// <summary>Time for an election or a change of members, in which no timer of the usual options ends.</summary>
     private const string Wait = "wait: 50ms";
 

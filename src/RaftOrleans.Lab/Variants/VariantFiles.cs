@@ -40,8 +40,7 @@ internal static class VariantFiles
         }
     }
 
-    public static LabException Failure(string path, string reason) =>
-        new(LabFailure.Invalid, $"the variants of {path} cannot be loaded, because {reason}");
+    private static LabException Failure(string path, string reason) => VariantUse.LoadFailure(path, reason);
 
     /// <summary>A class whose author has forgotten <c>public</c> counts too.</summary>
     private static bool IsVariant(Type type) =>
