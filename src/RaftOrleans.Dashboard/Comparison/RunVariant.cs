@@ -13,6 +13,8 @@ public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<s
 
     public static RunVariant Same { get; } = new(null, []);
 
+    private IEnumerable<string> Settings => Options.Select(static option => $"{option.Key}={option.Value}");
+
     /// <summary>Reads it from an address. <see cref="AddressCheck"/> reports the invalid parts.</summary>
     public static RunVariant From(Func<string, string?> parameter) => new(
         AddressValues.Whole(parameter(SeedParameter)),
@@ -29,15 +31,14 @@ public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<s
     public IEnumerable<KeyValuePair<string, string?>> ToParameters() =>
     [
         new(SeedParameter, Seed?.ToString()),
-        new(OptionsParameter, Options.Count == 0 ? null : string.Join(',', Options.Select(static option => $"{option.Key}={option.Value}"))),
+        new(OptionsParameter, Options.Count == 0 ? null : string.Join(',', Settings)),
     ];
 
     /// <summary>A scenario with this seed and these options.</summary>
     /// <exception cref="LabException">An option is unknown or out of its range.</exception>
     public Scenario ApplyTo(Scenario scenario)
     {
-        IReadOnlyList<SettingValue> settings =
-            ScenarioChanges.Read(scenario, Options.Select(static option => $"{option.Key}={option.Value}"));
+        IReadOnlyList<SettingValue> settings = ScenarioChanges.Read(scenario, Settings);
         return ScenarioChanges.Apply(scenario, isOff: false, settings) with { Seed = Seed ?? scenario.Seed };
     }
 
@@ -53,9 +54,10 @@ public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<s
         foreach (RecordedCommand recorded in run.Commands)
         {
             await AdvanceAsync(other.World, recorded.AfterEvents, recorded.At, breaks);
+            WorldCommand changed = Change(recorded.Command);
             try
             {
-                other.Do(Change(recorded.Command));
+                other.Do(changed);
             }
             catch (LabException) when (recorded.Command is not WorldCommand.CreateGroup)
             {
@@ -84,21 +86,16 @@ public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<s
 
     private WorldCommand Change(WorldCommand command) => command switch
     {
-        WorldCommand.CreateGroup create => create with
+        _ when Options is [] => command,
+        WorldCommand.CreateGroup create => create with { Specification = Change(create.Specification) },
+        WorldCommand.ChangeOptions change => change with
         {
-            Specification = create.Specification with { Options = Change(create.Specification.Options) },
+            Options = Change(new GroupSpecification { Name = change.Group, Options = change.Options }).Options,
         },
-        WorldCommand.ChangeOptions change => change with { Options = Change(change.Options) },
         _ => command,
     };
 
-    private RaftOptions Change(RaftOptions options)
-    {
-        ILookup<bool, KeyValuePair<string, string>> isVariant =
-            Options.ToLookup(static option => option.Key.Equals(VariantName, StringComparison.OrdinalIgnoreCase));
-        string? variant = isVariant[true].Select(static option => KnownVariants.Read(option.Value)).LastOrDefault(options.Variant);
-        return GroupOptions.With(options with { Variant = variant }, isVariant[false]);
-    }
+    private GroupSpecification Change(GroupSpecification group) => ScenarioChanges.ApplyToGroup(group, Settings);
 
     [GeneratedRegex(",(?![0-9])", RegexOptions.None, 1_000)]
     private static partial Regex NextOption();

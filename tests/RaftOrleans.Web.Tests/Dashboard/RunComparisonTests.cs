@@ -78,7 +78,7 @@ public sealed class RunComparisonTests
     {
         LabException error = await Assert.ThrowsAsync<LabException>(
             () => _comparer.CompareAsync(Record(), "default", new RunVariant(null, [new("CatchUpRounds", "0")])));
-        Assert.Equal("CatchUpRounds is 0; it must be 1 to 1000", error.Message);
+        Assert.Equal("with catchUpRounds=0, group.options.catchUpRounds is 0; it must be 1 to 1000", error.Message);
     }
 
     [Fact]

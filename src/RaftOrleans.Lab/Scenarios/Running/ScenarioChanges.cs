@@ -29,6 +29,45 @@ internal static class ScenarioChanges
         return off.BrokenRule is { } rule ? ScenarioFile.WithBrokenRule(changed, rule) : changed;
     }
 
+    /// <summary>A scenario as a page or a link chooses it.</summary>
+    /// <param name="variant">As <c>--variant</c> takes it; null for that of the file.</param>
+    /// <inheritdoc cref="Apply"/>
+    public static Scenario Choose(Scenario scenario, bool isOff, string? variant) =>
+        Apply(scenario, isOff, Read(scenario, variant is null ? [] : [$"group.variant={variant}"]));
+
+    /// <summary>Changes a group that no scenario has created, as the settings would change that of a scenario.</summary>
+    /// <exception cref="LabException">A setting is invalid, or belongs to a workload.</exception>
+    public static GroupSpecification ApplyToGroup(GroupSpecification group, IEnumerable<string> settings)
+    {
+        IEnumerable<string> options = GroupOptions.Describe(group.Options).Where(static option => option.Value != option.Usual)
+            .Select(static option => $"{ScenarioGrammar.Camel(option.Name)}: {option.Value}");
+        int nodes = Math.Min(group.Nodes, Scenario.MaxNodes);
+        Scenario file = ScenarioFile.Draft(
+            $$"""
+            group:
+              nodes: {{nodes}}
+              variant: '{{group.Options.Variant ?? KnownVariants.Standard}}'
+              options: { {{string.Join(", ", options)}} }
+            steps: [wait: 1ms]
+            """,
+            "group.yaml");
+        IReadOnlyList<SettingValue> values = Read(file, settings);
+        if (values.FirstOrDefault(static value => value.Setting.Section == "workload") is { } ofWorkload)
+        {
+            throw new LabException(
+                LabFailure.Unsupported, $"{ofWorkload.Setting.Name} belongs to the workload of a scenario, and this run has none");
+        }
+
+        GroupSpecification changed = Set(file, values).Group;
+        return group with
+        {
+            Nodes = values.Any(static value => value.Setting.Path == "group.nodes") ? changed.Nodes : group.Nodes,
+            Options = changed.Options,
+            Network = changed.Network ?? group.Network,
+            Layout = changed.Layout ?? group.Layout,
+        };
+    }
+
     private static Scenario Set(Scenario scenario, IReadOnlyList<SettingValue> settings)
     {
         Scenario changed = settings.Count == 0 ? scenario : ScenarioFile.Draft(scenario.Text, scenario.Source!, settings);
