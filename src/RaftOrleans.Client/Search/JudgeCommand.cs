@@ -99,7 +99,7 @@ internal sealed class JudgeCommand : ICommandGroup
             {
                 QuorumCheck.Write(run, _scenario, variant, gap, directory);
             }
-            else if (small?.Violation is { } violation)
+            else if (small is not null && RunFaults.Dated(small) is { } violation)
             {
                 SearchTeller.Tell(run.Narration, small.Plan.Seed, RunFaults.Fit(violation, small));
                 run.Narration.Line(

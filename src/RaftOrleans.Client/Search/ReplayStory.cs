@@ -6,13 +6,17 @@ internal static class ReplayStory
     /// <summary>A run that was not shrunk has thousands of lines, and the last ones lead to the violation.</summary>
     private const int MaxLines = 50;
 
-    /// <param name="end">The time of the violation; null for a run without one.</param>
-    public static void Print(Terminal terminal, IEnumerable<TraceStep> trace, TimeSpan? end)
+    public static void Print(Terminal terminal, SearchStory story)
     {
+        TimeSpan? end = story.End;
         IReadOnlyList<NodeFact> facts = new FactReader().Read(
-            trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation)));
+            story.Recorded.Trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation)));
         List<TraceStep> steps = [.. facts.OfType<NodeFact.Happens>().Select(static fact => fact.Step)];
-        List<(TimeSpan Time, string Text)> lines = Lines(facts, GroupChanges(steps));
+        List<(TimeSpan Time, string Text)> lines =
+        [
+            .. Lines(facts, GroupChanges(steps)).Concat(story.Mishaps.Select(static one => (one.Time, Text: one.Words)))
+                .OrderBy(static line => line.Time),
+        ];
         if (lines.Count > MaxLines)
         {
             terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");

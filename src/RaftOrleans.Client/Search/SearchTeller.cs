@@ -45,7 +45,7 @@ internal static class SearchTeller
         foreach ((SearchResult result, FailingRun small, string file) in saved)
         {
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
-            Tell(terminal, result.Plan.Seed, RunFaults.Fit(small.Violation ?? result.Violations[0], small));
+            Tell(terminal, result.Plan.Seed, RunFaults.Fit(RunFaults.Dated(small) ?? RunFaults.Dated(result)[0], small));
             TellBeyond(terminal, result);
             terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(FileOutput.Quoted(file) + variants)}");
         }
@@ -97,8 +97,8 @@ internal static class SearchTeller
                 one.Result.Plan.Seed,
                 one.File,
                 one.Result.BeyondModel,
-                Violation = Document(one.Result.Violations[0]),
-                FileViolation = Document(one.Small.Violation ?? one.Result.Violations[0]),
+                Violation = Document(RunFaults.Dated(one.Result)[0]),
+                FileViolation = Document(RunFaults.Dated(one.Small) ?? RunFaults.Dated(one.Result)[0]),
             }),
         };
 
@@ -115,7 +115,7 @@ internal static class SearchTeller
                 EventHash = hash,
                 IsSame = hash == recorded.EventHash,
                 result.BeyondModel,
-                Violations = result.Violations.Select(Document),
+                Violations = RunFaults.Dated(result).Select(Document),
                 Events = events.Lines,
             });
             return;
@@ -135,7 +135,7 @@ internal static class SearchTeller
         else
         {
             terminal.Line();
-            ReplayStory.Print(terminal, recorded.Record().Trace, result.Violations is [var first, ..] ? first.Time : null);
+            ReplayStory.Print(terminal, SearchStory.Of(recorded));
             terminal.Line("  (--last 40 lists the last messages and timers instead)");
         }
 
@@ -148,7 +148,7 @@ internal static class SearchTeller
         }
         else
         {
-            Tell(terminal, plan.Seed, RunFaults.Fit(result.Violations[0], recorded), isOfTest: recorded.State is not null);
+            Tell(terminal, plan.Seed, RunFaults.Fit(RunFaults.Dated(result)[0], recorded), isOfTest: recorded.State is not null);
             TellBeyond(terminal, result);
         }
 

@@ -12,11 +12,11 @@ public sealed record ComparedRun(RunRecording Recording, IReadOnlyList<TraceStep
     /// <param name="isBusy">Whether clients write all the time, so that single entries are not worth a line.</param>
     internal static async ValueTask<ComparedRun> OfAsync(RunRecording recording, string group, StateMachineRegistry machines, bool isBusy, Breaks breaks)
     {
-        List<TraceStep> steps = [];
-        await recording.TraceAsync(group, steps.Add, machines, breaks);
+        List<(TraceStep Step, RunPoint Point)> trace = [];
+        await recording.TraceAsync(group, (step, point) => trace.Add((step, point)), machines, breaks);
         LessonNarrator narrator = new(isBusy, isAlone: true);
         List<ComparedLine> lines = [];
-        foreach (IGrouping<TimeSpan, TraceStep> atOnce in steps.GroupBy(static step => step.Time))
+        foreach (IGrouping<RunPoint, TraceStep> atOnce in trace.GroupBy(static one => one.Point, static one => one.Step))
         {
             lines.AddRange(narrator.Tell([.. atOnce]).Select(line => new ComparedLine(atOnce.Key, line.Words, line.Section)));
             if (breaks.IsDue())
@@ -25,9 +25,15 @@ public sealed record ComparedRun(RunRecording Recording, IReadOnlyList<TraceStep
             }
         }
 
-        return new ComparedRun(recording, steps, lines);
+        return new ComparedRun(recording, [.. trace.Select(static one => one.Step)], lines);
     }
 }
 
 /// <param name="Section">The section of the paper or the dissertation, or null.</param>
-public sealed record ComparedLine(TimeSpan Time, string Words, string? Section);
+public sealed record ComparedLine(RunPoint Point, string Words, string? Section)
+{
+    public TimeSpan Time => Point.Time;
+
+    /// <summary>Two runs have the same line even if they count other events up to it.</summary>
+    internal bool IsLike(ComparedLine other) => (Time, Words, Section) == (other.Time, other.Words, other.Section);
+}

@@ -33,7 +33,7 @@ public sealed class RunComparison
     {
         RunComparison comparison = new(left, right);
         await comparison.FindDifferenceAsync(breaks);
-        comparison.SameLines = left.Lines.Zip(right.Lines).TakeWhile(static pair => pair.First == pair.Second).Count();
+        comparison.SameLines = left.Lines.Zip(right.Lines).TakeWhile(static pair => pair.First.IsLike(pair.Second)).Count();
         await comparison.DrawAsync(left, comparison._left, breaks);
         await comparison.DrawAsync(right, comparison._right, breaks);
         return comparison;

@@ -7,6 +7,9 @@ public static class EmbedAddress
 {
     public const string Parameter = "embed";
 
+    /// <summary>Only the script reads it, which sets the colours before the first paint.</summary>
+    internal const string ThemeParameter = "theme";
+
     public const string Words = "words";
     public const string Ring = "ring";
     public const string Logs = "logs";

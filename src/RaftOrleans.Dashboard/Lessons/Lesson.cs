@@ -70,9 +70,9 @@ public sealed class Lesson
     }
 
     /// <summary>Explains a run of the search up to its violation.</summary>
-    public static Lesson Of(RecordedSearchRun run)
+    internal static Lesson Of(SearchStory story)
     {
-        LinearizabilityViolation? conflict = run.FindConflict();
+        (RecordedSearchRun run, LinearizabilityViolation? conflict, IReadOnlyList<CallMishap> mishaps) = story;
         Violation? violation = run.Result.Violations is [var first, ..] ? RunFaults.Fit(first, run.Run) : null;
         if (conflict is not null)
         {
@@ -96,6 +96,11 @@ public sealed class Lesson
             Add(told, atOnce.Key, narrator.Tell(read));
         }
 
+        foreach (CallMishap mishap in mishaps)
+        {
+            Add(told, mishap.Time, [new LessonLine($"{mishap.Words}.", LessonTexts.Clients)]);
+        }
+
         foreach (Operation operation in conflict?.Operations.Where(operation => operation.Call <= end.Ticks) ?? [])
         {
             Add(told, new TimeSpan(operation.Call), [new LessonLine(LessonTexts.Called(operation), LessonTexts.Clients)]);
@@ -116,7 +121,7 @@ public sealed class Lesson
         IReadOnlyList<string> title = [run.Run.Rule is { } rule ? LessonTexts.Broken(rule) : LessonTexts.Search(run.Run.Plan.Seed)];
         List<LessonMoment> moments = [];
         steps = 0;
-        foreach ((TimeSpan time, List<LessonLine> lines) in told)
+        foreach (((TimeSpan time, List<LessonLine> lines), RunPoint point) in told.Zip(story.PointsAt(told.Keys)))
         {
             int before = steps;
             for (; steps < trace.Length && trace[steps].Time <= time; steps++)
@@ -124,15 +129,14 @@ public sealed class Lesson
                 before += trace[steps].Time < time ? 1 : 0;
             }
 
-            moments.Add(new LessonMoment(time, title, false, lines) { StepCount = steps, FirstStep = before });
+            moments.Add(new LessonMoment(time, title, false, lines) { Point = point, StepCount = steps, FirstStep = before });
         }
 
         return new Lesson(LessonStops.Name([.. moments.TakeLast(MostMoments)], facts), 0, trace, TimeSpan.Zero) { Violation = violation };
     }
 
     /// <summary>Index of the latest moment up to now; -1 before the first.</summary>
-    public int PlaceAt(RunPoint now) =>
-        Moments.TakeWhile(moment => moment.Point is { } point ? !now.IsBefore(point) : moment.Time <= now.Time).Count() - 1;
+    public int PlaceAt(RunPoint now) => Moments.TakeWhile(moment => !now.IsBefore(moment.Point)).Count() - 1;
 
     /// <summary>
     /// Length of the time shown with a moment: events that belong together, such as an election, or the wait before a single event.
@@ -167,8 +171,7 @@ public sealed class Lesson
     public SpaceTimeWindow Show(TimeSpan from, TimeSpan now) => Show(from, now, _trace.Count(step => step.Time <= now));
 
     /// <summary>The picture at a moment, without anything that comes later, at the same time or after it.</summary>
-    public SpaceTimeWindow Show(TimeSpan from, LessonMoment moment) =>
-        moment.Point is null ? Show(from, moment.Time) : Show(from, moment.Time, moment.StepCount);
+    public SpaceTimeWindow Show(TimeSpan from, LessonMoment moment) => Show(from, moment.Time, moment.StepCount);
 
     private SpaceTimeWindow Show(TimeSpan from, TimeSpan now, int steps)
     {
@@ -207,8 +210,8 @@ public sealed class Lesson
 /// <param name="IsSaidNow">Whether they belong to this moment.</param>
 public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, bool IsSaidNow, IReadOnlyList<LessonLine> Lines)
 {
-    /// <summary>The point of the run, since several moments may have the same time; null where the time says it.</summary>
-    public RunPoint? Point { get; init; }
+    /// <summary>The point of the run, since several moments may have the same time.</summary>
+    public required RunPoint Point { get; init; }
 
     /// <summary>How many steps of the trace have happened by then.</summary>
     public int StepCount { get; init; }
@@ -239,8 +242,6 @@ public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, 
 
     /// <summary>The verdict on the scenario, at the last moment of its lesson; otherwise null.</summary>
     public LessonLine? Verdict { get; init; }
-
-    internal bool IsAt(RunPoint now) => Point is { } point ? point == now : Time == now.Time;
 }
 
 /// <param name="Section">The section of the paper or the dissertation, or null.</param>

@@ -228,7 +228,8 @@ internal sealed class LessonBuilder
     private void Check(RunPoint point, LessonLine line)
     {
         if (_moments is [.., { Question: null, Lines.Count: < MostLines } last]
-            && _moments.Count != _end && (_moments.Count > _end || (last.Point?.Events, last.Point?.Commands) == (point.Events, point.Commands)))
+            && _moments.Count != _end
+            && (_moments.Count > _end || (last.Point.Events, last.Point.Commands) == (point.Events, point.Commands)))
         {
             _moments[^1] = last with { Time = point.Time, Point = point, StepCount = _told, Lines = [.. last.Lines.Append(line).Distinct()] };
         }

@@ -15,8 +15,7 @@ internal sealed class LessonPlayer(SimulatedLab lab, Lesson lesson)
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Takes the world to a moment, and stops time.</summary>
-    public Task GoAsync(int place) =>
-        lesson.Moments[place].Point is { } point ? lab.VisitAsync(point) : lab.Stepping.RewindAsync(lesson.Moments[place].Time);
+    public Task GoAsync(int place) => lab.VisitAsync(lesson.Moments[place].Point);
 
     /// <summary>Plays each moment from a place to the last, also those that have the same time.</summary>
     /// <param name="show">Must call <see cref="GoAsync"/>, and show the moment.</param>

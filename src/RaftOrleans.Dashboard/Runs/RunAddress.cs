@@ -12,19 +12,22 @@ public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeS
     internal const string EventsParameter = "events";
     internal const string CommandsParameter = "commands";
     internal const string OffParameter = "off";
-
-    private const string RunParameter = "run";
-    private const string ScenarioParameter = "scenario";
-    private const string StopParameter = "stop";
+    internal const string VariantParameter = "variant";
+    internal const string RunParameter = "run";
+    internal const string ScenarioParameter = "scenario";
+    internal const string StopParameter = "stop";
 
     /// <summary>The world of the host, now.</summary>
     public static RunAddress Live { get; } = new(null, null, null, null);
 
-    /// <summary>A stop of the run's lesson by its name, or a step by its number. It goes before the time and the point.</summary>
+    /// <summary>A stop of the run's lesson by its name, or a step by its number. A time that disagrees with it wins.</summary>
     public string? Stop { get; init; }
 
     /// <summary>Whether the scenario runs without its safeguard.</summary>
     public bool IsOff { get; init; }
+
+    /// <summary>The variant that runs the scenario, as <c>--variant</c> takes it; null for that of its file.</summary>
+    public string? Variant { get; init; }
 
     /// <summary>The exact moment, since many events may have the same time; null in an address with only a time.</summary>
     public RunPoint? Point => Time is { } time && Counts is var (events, commands) ? new RunPoint(events, commands, time) : null;
@@ -44,6 +47,7 @@ public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeS
             {
                 Stop = parameter(StopParameter),
                 IsOff = AddressValues.Flag(parameter(OffParameter)) == true,
+                Variant = parameter(VariantParameter),
                 Counts = (AddressValues.Count(parameter(EventsParameter)), AddressValues.Count(parameter(CommandsParameter)))
                     is ({ } events, { } commands) ? (events, (int)Math.Min(commands, int.MaxValue)) : null,
             };
@@ -55,6 +59,13 @@ public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeS
     /// <inheritdoc cref="At(RunPoint)"/>
     public RunAddress At(TimeSpan? time, string? stop) => this with { Time = time, Counts = null, Stop = stop };
 
+    /// <summary>Its stop, unless its time names another moment. The steps of a lesson differ between versions.</summary>
+    internal string? StopIn(Lesson? lesson)
+    {
+        RunPoint? stop = lesson?.PlaceOf(Stop) is { } place ? lesson.Moments[place].Point : null;
+        return Time is null || (Time == stop?.Time && (Point ?? stop) == stop) ? Stop : null;
+    }
+
     /// <summary>Whether two addresses show the same run, at any moment.</summary>
     public bool IsSameRun(RunAddress other) => At(null, null) == other.At(null, null);
 
@@ -64,6 +75,7 @@ public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeS
         new(ScenarioParameter, Scenario),
         new(SeedParameter, Seed?.ToString()),
         new(OffParameter, IsOff ? "1" : null),
+        new(VariantParameter, Variant),
         new(TimeParameter, Time is { } time ? (time.Ticks / (decimal)TimeSpan.TicksPerSecond).ToString("0.#######") : null),
         new(EventsParameter, Counts?.Events.ToString()),
         new(CommandsParameter, Counts?.Commands.ToString()),

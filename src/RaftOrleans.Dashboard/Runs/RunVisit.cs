@@ -121,7 +121,7 @@ public sealed class RunVisit(
 
     private async Task GoToAsync(OpenedWorld here, RunAddress wanted)
     {
-        Stop = wanted.Stop;
+        Stop = wanted.StopIn(here.Lesson);
         await RunOpener.GoToAsync(here, wanted);
     }
 
@@ -139,7 +139,7 @@ public sealed class RunVisit(
         }
 
         World = opened;
-        Stop = wanted.Stop;
+        Stop = wanted.StopIn(opened?.Lesson);
         ILab lab = opened is null ? host : opened.Lab;
         state.Enter(lab, opened is null ? watches : new GroupWatches(lab, time), opened is null ? activities : new GroupActivities(lab, time));
         await LeaveAsync(left, before);
@@ -177,7 +177,9 @@ public sealed class RunVisit(
                 // Until the user does something else, the address that opened the run stays valid.
                 bool isAsOpened = _opened is { } opened && run.Commands.SequenceEqual(opened.Run.Commands);
                 IsAnotherWay = _opened is not null && !isAsOpened;
-                RunAddress whole = isAsOpened ? _opened!.Value.Address : new RunAddress(runs.Save(run), null, clock.Seed, null);
+                RunAddress whole = isAsOpened
+                    ? _opened!.Value.Address
+                    : new RunAddress(runs.Save(run, state.Browser), null, clock.Seed, null);
                 Write(isAsOpened && IsAtStop(clock.Point) ? whole.At(clock.Now, Stop) : whole.At(clock.Point));
                 await _tab.WriteAsync(OwnRun, (World is null ? _address.Run : null) ?? "");
             }
@@ -234,10 +236,10 @@ public sealed class RunVisit(
         ClockStatus clock = await host.Clock.GetStatusAsync();
         return clock.IsPaused && clock.Now == wanted.Time && (wanted.Point ?? clock.Point) == clock.Point
             && await _tab.ReadAsync(OwnRun) == wanted.Run
-            && runs.Save(await host.Stepping.GetKnownRunAsync()) == wanted.Run;
+            && runs.Save(await host.Stepping.GetKnownRunAsync(), state.Browser) == wanted.Run;
     }
 
     /// <summary>A user may have stepped on from the stop, on another page than the lesson.</summary>
     private bool IsAtStop(RunPoint now) =>
-        World?.Lesson is { } lesson && lesson.PlaceOf(Stop) is { } place && lesson.Moments[place].IsAt(now);
+        World?.Lesson is { } lesson && lesson.PlaceOf(Stop) is { } place && lesson.Moments[place].Point == now;
 }

@@ -15,13 +15,17 @@ public sealed class SavedRuns
     private const char KeptSign = '~';
     private const int Limit = 50;
 
+    /// <summary>A page needs this many at once, so they go only if no browser has more.</summary>
+    private const int Share = 4;
+
     private readonly Lock _lock = new();
-    private readonly OrderedDictionary<string, object> _kept = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, (object Saved, Guid Browser)> _kept = new(StringComparer.Ordinal);
 
     /// <summary>Whether a text works on this host only.</summary>
     public static bool IsKept(string text) => text.StartsWith(KeptSign);
 
-    public string Save(RunRecording run)
+    /// <param name="browser">Whose share a long run counts against; by default the host's.</param>
+    public string Save(RunRecording run, Guid browser = default)
     {
         // Thousands of commands do not fit, however well they are compressed.
         if (run.Commands.Count < RunText.MaxChars / 2 && RunText.Write(run) is { Length: <= RunText.MaxChars } text)
@@ -30,16 +34,17 @@ public sealed class SavedRuns
         }
 
         // A run of the search to which nothing was done has no events yet.
-        return Keep($"{KeptSign}{(run is { Events: 0, Search: { } search } ? search.EventHash : run.EventHash)}-{run.Events}", run);
+        string hash = run is { Events: 0, Search: { } search } ? search.EventHash : run.EventHash;
+        return Keep($"{KeptSign}{hash}-{run.Events}", run, browser);
     }
 
     /// <exception cref="LabException">The text is invalid, or the run is not kept any more.</exception>
     public RunRecording Load(string text) => IsKept(text) ? Kept<RunRecording>(text, RunTexts.NotKept) : RunText.Read(text);
 
     /// <summary>The text for a scenario file's content. It is never the name of a built-in scenario.</summary>
-    internal string SaveScenario(string source) => RunText.Pack(source) is { Length: <= RunText.MaxChars } text
+    internal string SaveScenario(string source, Guid browser = default) => RunText.Pack(source) is { Length: <= RunText.MaxChars } text
         ? text
-        : Keep(KeptSign + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(source)), 0, 16), source);
+        : Keep(KeptSign + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(source)), 0, 16), source, browser);
 
     /// <summary>The content of a scenario file; null if the text is a name.</summary>
     /// <exception cref="LabException">The text is invalid, or the file is not kept any more.</exception>
@@ -47,13 +52,15 @@ public sealed class SavedRuns
         : RunText.IsPacked(text) ? RunText.Read(text, static source => source)
         : null;
 
-    private string Keep(string name, object saved)
+    private string Keep(string name, object saved, Guid browser)
     {
         lock (_lock)
         {
-            if (_kept.TryAdd(name, saved) && _kept.Count > Limit)
+            if (_kept.TryAdd(name, (saved, browser)) && _kept.Count > Limit)
             {
-                _kept.RemoveAt(0);
+                // The browser with the most runs makes room, so that it pushes out no other's.
+                (Guid fullest, int count) = _kept.Values.CountBy(static kept => kept.Browser).MaxBy(static kept => kept.Value);
+                _kept.Remove(_kept.First(kept => count <= Share || kept.Value.Browser == fullest).Key);
             }
         }
 
@@ -65,7 +72,7 @@ public sealed class SavedRuns
     {
         lock (_lock)
         {
-            return _kept.GetValueOrDefault(name) as T ?? throw new LabException(LabFailure.NotFound, missing);
+            return _kept.GetValueOrDefault(name).Saved as T ?? throw new LabException(LabFailure.NotFound, missing);
         }
     }
 }

@@ -14,24 +14,26 @@ public sealed record SearchFinding(FailingRun Run, Lesson Lesson, RunAddress Add
 
     /// <summary>Repeats a run and explains it.</summary>
     /// <returns>Null if the run violates nothing any more, because the program has changed.</returns>
-    public static SearchFinding? Of(FailingRun run, SavedRuns runs, KeptFiles files)
+    /// <inheritdoc cref="SavedRuns.Save" path="/param"/>
+    public static SearchFinding? Of(FailingRun run, SavedRuns runs, KeptFiles files, Guid browser = default)
     {
-        RecordedSearchRun recorded = run.Record();
-        if (recorded.Result.Violations.Count == 0)
+        SearchStory story = SearchStory.Of(run);
+        if (story.End is null)
         {
             return null;
         }
 
-        Lesson lesson = Lesson.Of(recorded);
+        Lesson lesson = Lesson.Of(story);
+        string json = run.ToJson();
         string report = Path.ChangeExtension(run.FileName, ".html");
         return new SearchFinding(
             run,
             lesson,
-            new RunAddress(runs.Save(RunRecording.Of(run)), null, run.Plan.Seed, lesson.Violation!.Time),
-            files.Keep(run.FileName, run.ToJson),
+            new RunAddress(runs.Save(RunRecording.Of(run), browser), null, run.Plan.Seed, null).At(lesson.Moments[^1].Point),
+            files.Keep(run.FileName, json),
 
             // Repeats the run on request instead of keeping its steps.
-            files.Keep(report, () => new RunReport(run.Record().Evidence([SearchTexts.Replay(run)])).ToHtml()));
+            files.Keep(report, json.Length, () => new RunReport(run.Record().Evidence([SearchTexts.Replay(run)])).ToHtml()));
     }
 }
 

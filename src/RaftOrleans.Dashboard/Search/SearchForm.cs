@@ -42,8 +42,9 @@ internal sealed record SearchForm
 }
 
 /// <summary>What a tab keeps of its search.</summary>
-/// <param name="Summary">Null while the search runs.</param>
-internal sealed record SavedSearch(SearchForm Form, SearchSummary? Summary);
+/// <param name="Summary">Null while the search tries seeds.</param>
+/// <param name="Problem">Why the search has failed, or null.</param>
+internal sealed record SavedSearch(SearchForm Form, SearchSummary? Summary = null, string? Problem = null);
 
 [JsonSerializable(typeof(SavedSearch))]
 [JsonSerializable(typeof(SwarmProgress))]

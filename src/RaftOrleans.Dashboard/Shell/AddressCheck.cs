@@ -26,6 +26,7 @@ internal static class AddressCheck
 {
     private const string ANumber = "it must be a whole number";
     private const string ACount = "it must be a whole number from 0";
+    private const string AFlag = "it must be 1 or 0";
     private const string ATime = "it must be a time, such as 1.2 or 1200ms";
     private const string ANode = "it must be a node, such as n2";
 
@@ -43,7 +44,10 @@ internal static class AddressCheck
             ? null
             : "it must be the number or name of a known bug"),
         (RunAddress.SeedParameter, static text => Unless(AddressValues.Whole(text), ANumber)),
-        (RunAddress.OffParameter, static text => Unless(AddressValues.Flag(text), "it must be 1 or 0")),
+        (RunAddress.OffParameter, static text => Unless(AddressValues.Flag(text), AFlag)),
+        (RunAddress.VariantParameter, static text => KnownVariants.WhyNot(KnownVariants.Read(text))),
+        (LessonView.Parameter, static text => Unless(AddressValues.Flag(text), AFlag)),
+        (EmbedAddress.ThemeParameter, static text => OneOf(text, ["light", "dark"])),
         (RunAddress.TimeParameter, static text => Unless(AddressValues.Time(text), ATime)),
         (RunAddress.EventsParameter, static text => Unless(AddressValues.Count(text), ACount)),
         (RunAddress.CommandsParameter, static text => Unless(AddressValues.Count(text), ACount)),
@@ -57,6 +61,19 @@ internal static class AddressCheck
         (Selection.MomentParameter, static text => Unless(AddressValues.Time(text), ATime)),
     ];
 
+    /// <summary>The parameters that say nothing without one of some others.</summary>
+    private static readonly (string Name, string[] OneOf)[] Needs =
+    [
+        (RunAddress.EventsParameter, [RunAddress.CommandsParameter]),
+        (RunAddress.CommandsParameter, [RunAddress.EventsParameter]),
+        (RunAddress.EventsParameter, [RunAddress.TimeParameter]),
+        (RunAddress.TimeParameter, [RunAddress.ScenarioParameter, RunAddress.RunParameter]),
+        (RunAddress.StopParameter, [RunAddress.ScenarioParameter, RunAddress.RunParameter]),
+        (RunAddress.SeedParameter, [RunAddress.ScenarioParameter, RunAddress.RunParameter]),
+        (RunAddress.OffParameter, [RunAddress.ScenarioParameter]),
+        (RunAddress.VariantParameter, [RunAddress.ScenarioParameter]),
+    ];
+
     /// <returns>The first wrong value, or null.</returns>
     public static WrongValue? FindWrong(Func<string, string?> parameter)
     {
@@ -68,11 +85,9 @@ internal static class AddressCheck
             }
         }
 
-        string[] point = [RunAddress.EventsParameter, RunAddress.CommandsParameter, RunAddress.TimeParameter];
-        return Array.Find(point[..2], name => parameter(name) is not null) is { } given
-            && Array.Find(point, name => parameter(name) is null) is { } missing
-            ? new WrongValue(given, $"{given} needs {missing} beside it")
-            : null;
+        return Needs.Where(need => parameter(need.Name) is not null && need.OneOf.All(other => parameter(other) is null))
+            .Select(static need => new WrongValue(need.Name, $"{need.Name} needs {string.Join(" or ", need.OneOf)} beside it"))
+            .FirstOrDefault();
     }
 
     private static string? OneOf(string text, IReadOnlyList<string> words) => words.Contains(text) ? null : Spelling.Advice(text, words);

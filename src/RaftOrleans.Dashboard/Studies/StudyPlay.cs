@@ -86,8 +86,8 @@ internal sealed class StudyPlay(Scenario file, StudyPlan plan, string command) :
             pictures,
             [.. new StudyNotes(summary).Hints()],
             html,
-            files.Keep($"{file.Name}.html", () => html),
-            files.Keep($"{file.Name}.csv", () => csv));
+            files.Keep($"{file.Name}.html", html),
+            files.Keep($"{file.Name}.csv", csv));
     }
 }
 

@@ -10,10 +10,13 @@ internal static class HistoryWords
         Operation blocked = conflict.Blocked;
         return new Violation(
             SafetyProperty.Linearizability,
-            new TimeSpan(blocked.Return ?? blocked.Call),
+            TimeOf(conflict),
             $"in every order that explains the earlier answers, {conflict.Key} is then {conflict.EndValue}",
             Answer(blocked, blocked.Client == byHand ? "a user" : $"client {blocked.Client}"));
     }
+
+    /// <summary>The moment of the answer that no order explains.</summary>
+    public static TimeSpan TimeOf(LinearizabilityViolation conflict) => new(conflict.Blocked.Return ?? conflict.Blocked.Call);
 
     private static string Answer(Operation operation, string who) => operation switch
     {

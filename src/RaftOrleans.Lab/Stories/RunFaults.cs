@@ -25,4 +25,16 @@ internal static class RunFaults
     /// <summary>A violation in words that are true of this run. Files keep the original, by which runs are compared.</summary>
     public static Violation Fit(Violation violation, FailingRun run) =>
         RecordedNotes.MeaningOf(violation, hasKnownBug: run.Rule is not null, run.Plan.HasStuckDisk);
+
+    /// <summary>The violations of a run at their moments. Files keep the later time at which the history was checked.</summary>
+    public static IReadOnlyList<Violation> Dated(SearchResult result) => [.. result.Violations.Select(violation =>
+        violation.Property == SafetyProperty.Linearizability
+        && LinearizabilityChecker.Check(new OperationHistory(result.History)).Violation is { } conflict
+            ? violation with { Time = HistoryWords.TimeOf(conflict) }
+            : violation)];
+
+    /// <summary>The violation of a file at its moment, or null. Only a repetition has the history.</summary>
+    public static Violation? Dated(FailingRun run) => run.Violation is { Property: SafetyProperty.Linearizability }
+        ? Dated(run.Repeat()).FirstOrDefault(static violation => violation.Property == SafetyProperty.Linearizability, run.Violation)
+        : run.Violation;
 }

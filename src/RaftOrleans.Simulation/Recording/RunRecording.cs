@@ -115,6 +115,22 @@ public sealed record RunRecording
     internal async ValueTask TraceAsync(string group, Action<TraceStep> sink, StateMachineRegistry? machines, Breaks breaks) =>
         await RepeatAsync(machines, null, breaks, TellSteps(group, sink));
 
+    /// <summary>The same, with the point of the run after the event or command that has caused each step.</summary>
+    internal async ValueTask TraceAsync(string group, Action<TraceStep, RunPoint> sink, StateMachineRegistry machines, Breaks breaks)
+    {
+        int commands = 0;
+        (World world, CommandRunner runner) = Begin(machines, null, begun =>
+            TellSteps(group, step => sink(step, new RunPoint(begun.World.Events, commands, begun.World.Now)))(begun));
+        foreach (RecordedCommand recorded in Commands)
+        {
+            await AdvanceAsync(world, recorded.AfterEvents, recorded.At, breaks);
+            commands++;
+            await ReplayAsync(world, runner, [recorded], breaks);
+        }
+
+        await AdvanceAsync(world, Events, Time, breaks);
+    }
+
     /// <inheritdoc cref="Repeat"/>
     internal async ValueTask<World> RepeatAsync(
         StateMachineRegistry? machines, TextWriter? text, Breaks breaks, Action<SimulatedGroup>? prepare = null)

@@ -29,8 +29,8 @@ public sealed class BrokenRuleTruthTests
     [MemberData(nameof(Numbers))]
     public void Every_sentence_is_shown_by_the_run(int number)
     {
-        RecordedSearchRun run = KnownRuns.Find(BrokenRule.Find($"{number}")!)!.Record();
-        Lesson lesson = Lesson.Of(run);
+        SearchStory story = SearchStory.Of(KnownRuns.Find(BrokenRule.Find($"{number}")!)!);
+        (RecordedSearchRun run, Lesson lesson) = (story.Recorded, Lesson.Of(story));
         Assert.Contains(run.Result.Violations, violation => violation.Property == run.Run.Violation?.Property);
 
         int from = 0;
@@ -38,7 +38,7 @@ public sealed class BrokenRuleTruthTests
         {
             TraceFacts facts = new(run.Trace, from, moment.StepCount);
             Assert.All(moment.Lines.Where(static line => line.Holds is null), line => Assert.True(
-                LessonRules.IsTrue(line.Words, facts) || IsOfClient(line.Words, moment.Time),
+                LessonRules.IsTrue(line.Words, facts) || IsOfClient(line.Words, moment.Time) || IsMishap(line.Words, moment.Time),
                 $"{moment.Time.TotalSeconds} s: {line.Words}"));
             from = moment.StepCount;
         }
@@ -46,6 +46,10 @@ public sealed class BrokenRuleTruthTests
         string all = string.Join('\n', lesson.Moments.SelectMany(static moment => moment.Lines).Select(static line => line.Words));
         Assert.Contains(Triggers.GetValueOrDefault(number, " is violated: "), all, StringComparison.Ordinal);
         Assert.DoesNotMatch("probably|all faults were healed|uses it at once", all);
+
+        Assert.Equal(number is 19 or 38, story.Mishaps.Count > 0);
+
+        bool IsMishap(string words, TimeSpan time) => story.Mishaps.Contains(new CallMishap(time, words.TrimEnd('.')));
 
         bool IsOfClient(string words, TimeSpan time) => run.Result.History.Any(operation =>
             ((operation.Return ?? operation.Call) == time.Ticks && words == LessonTexts.Conflicting(operation))

@@ -57,7 +57,7 @@ public sealed class LessonSpotlightTests
 
     private static async Task<Spotlight> SpotlightAsync(OpenedWorld world, LessonMoment moment)
     {
-        await world.Lab.VisitAsync(moment.Point!.Value);
+        await world.Lab.VisitAsync(moment.Point);
         ILabGroup group = world.Lab.Group(GroupSpecification.DefaultName);
         GroupSample sample = new(1, await group.GetStatusAsync(), await group.GetNetworkAsync(), null, [], [])
         {

@@ -62,7 +62,7 @@ public sealed class LessonTruthTests
         }
 
         // One state for each step, and what the author says comes no later than its event.
-        Assert.All(lesson.Moments.Zip(lesson.Moments.Skip(1)), static pair => Assert.False(pair.Second.Point!.Value.IsBefore(pair.First.Point!.Value)));
+        Assert.All(lesson.Moments.Zip(lesson.Moments.Skip(1)), static pair => Assert.False(pair.Second.Point.IsBefore(pair.First.Point)));
         Assert.All(lesson.Moments, static moment => Assert.InRange(moment.Lines.Count, 0, 4));
         Assert.All(lesson.Moments, static moment => Assert.Distinct(moment.Lines));
 
@@ -77,7 +77,7 @@ public sealed class LessonTruthTests
             bool isAfterLastMessage = entry is { Question: not null, Verdict: not null }
                 && result.Trace.Zip(result.Points).Where(one => one.Second == moment.Point && one.First.Event == TraceEvents.Recv)
                     .Any(one => result.Trace.Any(step => step.Event == TraceEvents.Crash && step.Node == one.First.Message!.From));
-            bool isAtBegin = entry.Begun!.Value.Events == moment.Point!.Value.Events;
+            bool isAtBegin = entry.Begun!.Value.Events == moment.Point.Events;
             Assert.True(isAtBegin || isAfterLastMessage || entry.Place.StartsWith("expectation", StringComparison.Ordinal), entry.Say);
         }
     }

@@ -24,6 +24,7 @@ public sealed class FindingTests
         await using OpenedWorld world = await new RunOpener(_runs, new StateMachineRegistry()).OpenAsync(finding.Address);
         ClockStatus clock = await world.Lab.Clock.GetStatusAsync();
         Assert.Equal((finding.Violation.Time, true), (clock.Now, clock.IsPaused));
+        Assert.Equal(finding.Address.Point, clock.Point);
         IReadOnlyList<PropertyCheck> lights = await new SafetyWatch(world.Lab.Group("default")).LookAsync();
         Assert.Contains(lights, light => light.Property == finding.Violation.Property && light.State == CheckState.Violated);
         if (finding.Violation.Property == SafetyProperty.LeaderCompleteness)

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Verification;
@@ -69,6 +72,9 @@ public sealed class GroupLifeTests
         status = await PageBehind.SettledAsync(lab);
         await page.LookAsync();
 
+        await using ApiHost api = await ApiHost.StartAsync(lab);
+        JsonElement listed = (await api.GetAsync("/api/groups")).GetProperty("groups")[0];
+        Assert.Equal((3, 3), (listed.GetProperty("nodes").GetInt32(), listed.GetProperty("alive").GetInt32()));
         Assert.Equal("3", GroupTexts.Running(status));
         Assert.False(Assert.Single(page.Activity.Latest.States!.Rows).IsDifferent);
         Assert.EndsWith("3 of 3 members", LogTexts.Stored([.. status.Nodes.Select(static node => node.Id)], GroupMembers.Of(status.Nodes)));
@@ -78,12 +84,69 @@ public sealed class GroupLifeTests
     public void A_file_stays_as_long_as_its_page_holds_it_whatever_others_keep()
     {
         KeptFiles files = new();
-        KeptFile mine = files.Keep("mine.json", static () => "{}");
+        KeptFile mine = files.Keep("mine.json", "{}");
 
-        KeptFile[] others = [.. Enumerable.Range(0, 100).Select(number => files.Keep($"{number}.json", static () => "{}"))];
+        KeptFile[] others = [.. Enumerable.Range(0, 100).Select(number => files.Keep($"{number}", KeptFiles.MaxGraceBytes, () => ""))];
         GC.Collect();
 
         Assert.All(others.Append(mine), file => Assert.Same(file, files.Find(file.Key)));
+    }
+
+    [Theory]
+    [InlineData(59, 1, true)]
+    [InlineData(60, 1, false)]
+    [InlineData(0, KeptFiles.MaxGraceBytes, false)]
+    public void A_file_that_no_page_holds_stays_for_an_hour_if_there_is_room(int minutes, long otherBytes, bool stays)
+    {
+        FakeTimeProvider time = new();
+        KeptFiles files = new(time);
+        string key = KeepAndForget(files);
+
+        time.Advance(TimeSpan.FromMinutes(minutes));
+        files.Keep("other.json", otherBytes, static () => "{}");
+        GC.Collect();
+
+        Assert.Equal(stays, files.Find(key) is not null);
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        static string KeepAndForget(KeptFiles files) => files.Keep("mine.json", "{}").Key;
+    }
+
+    [Fact]
+    public void The_long_runs_of_one_browser_push_out_only_its_own()
+    {
+        SavedRuns runs = new();
+        (Guid mine, Guid busy) = (Guid.NewGuid(), Guid.NewGuid());
+        Random random = new(1);
+        string[] kept = [.. Enumerable.Range(0, 10).Select(_ => runs.SaveScenario(random.GetHexString(20_000), mine))];
+
+        string[] others = [.. Enumerable.Range(0, 100).Select(_ => runs.SaveScenario(random.GetHexString(20_000), busy))];
+
+        Assert.All(kept.Concat(others[^40..]), name => Assert.Equal(20_000, runs.LoadScenario(name)!.Length));
+        Assert.Throws<LabException>(() => runs.LoadScenario(others[^41]));
+    }
+
+    [Theory]
+    [InlineData("nodes=3,5", "", false)]
+    [InlineData("", "7", false)]
+    [InlineData("", "", true)]
+    public async Task Another_example_asks_before_it_takes_typed_fields_or_a_study_away(string vary, string runs, bool isStarted)
+    {
+        await using SimulatedLab lab = SimulatedLab.Start();
+        await using PageBehind page = new(lab);
+        (StudyDesk desk, PageDialogs dialogs) = (page.Get<StudyDesk>(), page.Get<PageDialogs>());
+        Assert.True(await desk.OpenAsync("mine.yaml", "steps: [wait: 1ms]"));
+        (desk.Form!.Vary, desk.Form.Runs) = (vary, runs);
+        if (isStarted)
+        {
+            desk.Start();
+        }
+
+        Task<bool> opening = desk.OpenExampleAsync("failover");
+        dialogs.Close(isYes: false);
+
+        Assert.False(await opening.Within("the answer"));
+        Assert.Equal((vary, runs, isStarted), (desk.Form.Vary, desk.Form.Runs, desk.Play is { IsStopped: false }));
     }
 
     [Theory]

@@ -98,7 +98,7 @@ public sealed class LessonTests
         LessonMoment next = lesson.Moments[place + 2];
         Assert.Equal("n1 and n2 crash, and n5 restarts. Its last entry is from term 2.", next.Sayings[0]);
         Assert.Equal(answer.Time, next.Time);
-        Assert.True(answer.Point!.Value.IsBefore(next.Point!.Value));
+        Assert.True(answer.Point.IsBefore(next.Point));
     }
 
     [Fact]

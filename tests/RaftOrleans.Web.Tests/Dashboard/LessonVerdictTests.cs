@@ -33,7 +33,7 @@ public sealed class LessonVerdictTests
     {
         (Lesson lesson, ScenarioResult result) = Make("steps: [when: { leader: agreed }, crash: leader, when: { leader: agreed }]");
 
-        Assert.True(lesson.Moments[lesson.Start].Point!.Value.IsBefore(result.Timeline[1].Done!.Value));
+        Assert.True(lesson.Moments[lesson.Start].Point.IsBefore(result.Timeline[1].Done!.Value));
         Assert.True(lesson.Moments[^1].Verdict!.Holds);
     }
 

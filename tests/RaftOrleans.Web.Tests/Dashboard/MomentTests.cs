@@ -46,6 +46,23 @@ public sealed class MomentTests
         }
     }
 
+    [Theory]
+    [InlineData("?scenario=figure-8&time=0")]
+    [InlineData("?view=cluster&group=scenario-mine-facade")]
+    public async Task A_user_steps_through_any_group_that_no_scenario_moves(string query)
+    {
+        await using SimulatedLab host = SimulatedLab.Start();
+        await host.Clock.PauseAsync();
+        await host.CreateGroupAsync(new GroupSpecification { Name = "scenario-mine-facade" });
+        await using PageBehind page = new(host, query);
+        await page.Visit.FollowAsync();
+
+        page.State.Watch();
+
+        await Deadlines.UntilAsync("the first look", () => page.State.Sample is not null);
+        Assert.True(page.State.IsStepping);
+    }
+
     [Fact]
     public async Task A_stop_opens_at_its_own_moment_in_any_case_of_its_name()
     {
@@ -53,6 +70,46 @@ public sealed class MomentTests
 
         LessonMoment stop = world.Lesson!.Moments.Single(static moment => moment.Stop == "c");
         Assert.Equal(stop.Point, (await world.Lab.Clock.GetStatusAsync()).Point);
+    }
+
+    [Theory]
+    [InlineData("c")]
+    [InlineData("999")]
+    public async Task A_time_wins_over_a_stop_of_another_moment(string stop)
+    {
+        await using SimulatedLab host = SimulatedLab.Start();
+        await using PageBehind page = new(host, $"?scenario=figure-8&time=0.001&stop={stop}");
+
+        await page.Visit.FollowAsync();
+
+        Assert.Equal((null, null), (page.Visit.Problem, page.Visit.Stop));
+        Assert.Equal(TimeSpan.FromMilliseconds(1), (await page.State.Lab.Clock.GetStatusAsync()).Now);
+    }
+
+    [Fact]
+    public async Task A_stop_chooses_among_the_moments_of_its_time()
+    {
+        await using OpenedWorld whole = await Opener.OpenAsync(new RunAddress(null, "figure-8", null, TimeSpan.Zero));
+        IReadOnlyList<LessonMoment> moments = whole.Lesson!.Moments;
+        int first = moments.Index().SkipLast(1)
+            .First(one => moments[one.Index + 1] is var next && next.Time == one.Item.Time && next.Point != one.Item.Point).Index;
+
+        await RunOpener.GoToAsync(whole, new RunAddress(null, "figure-8", null, moments[first].Time) { Stop = $"{first + 1}" });
+
+        Assert.Equal(moments[first].Point, (await whole.Lab.Clock.GetStatusAsync()).Point);
+    }
+
+    [Fact]
+    public async Task A_line_of_a_comparison_opens_before_the_later_lines_of_its_time()
+    {
+        RunComparer comparer = new(new StateMachineRegistry());
+        ComparedRun run = (await comparer.CompareAsync(ScenarioLibrary.Shipped.Load("figure-8"), RunVariant.Same)).Left;
+        ComparedLine line = run.Lines.First(one => run.Lines.Any(later => later.Time == one.Time && one.Point.IsBefore(later.Point)));
+        RunAddress saved = new(RunText.Write(run.Recording), null, null, null);
+
+        await using OpenedWorld world = await Opener.OpenAsync(saved.At(line.Point));
+
+        Assert.Equal(line.Point, (await world.Lab.Clock.GetStatusAsync()).Point);
     }
 
     [Fact]
@@ -84,7 +141,7 @@ public sealed class MomentTests
 
         async Task ShowAsync(int place)
         {
-            RunPoint wanted = lesson.Moments[place].Point!.Value;
+            RunPoint wanted = lesson.Moments[place].Point;
             Assert.False(wanted.IsBefore((await world.Lab.Clock.GetStatusAsync()).Point));
             await player.GoAsync(place);
             Assert.Equal(wanted, (await world.Lab.Clock.GetStatusAsync()).Point);

@@ -78,10 +78,10 @@ public sealed class WaitingPagesTests
         SearchForm endless = new() { Seconds = 3_600 };
         SearchDesk[] browsers = [new(plays, new FakeTab()), new(plays, new FakeTab())];
         Array.ForEach(browsers, browser => browser.Start(endless));
-        Assert.Throws<LabException>(() => plays.Start(endless, static _ => Task.CompletedTask));
+        Assert.Throws<LabException>(() => plays.Start(new(endless), static _ => Task.CompletedTask));
 
         Array.ForEach(browsers, static browser => browser.Dispose());
-        SearchPlay last = plays.Start(new SearchForm { Runs = 1 }, static _ => Task.CompletedTask);
+        SearchPlay last = plays.Start(new(new SearchForm { Runs = 1 }), static _ => Task.CompletedTask);
 
         await Deadlines.UntilAsync("all searches to end", () => !last.IsRunning && !Array.Exists(browsers, static browser => browser.Play!.IsRunning));
         Assert.Equal(2, last.Summary!.NextSeed);

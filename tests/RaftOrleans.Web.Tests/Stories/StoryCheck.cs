@@ -201,7 +201,7 @@ internal sealed partial class StoryCheck(Scenario scenario, Dictionary<string, i
         await using SimulatedLab lab = await SimulatedLab.OpenAsync(recording, TimeSpan.Zero);
         ILabGroup group = lab.Group(Group);
         LogReader reader = new(group);
-        foreach (RunPoint point in lesson.Moments.Select(static moment => moment.Point!.Value).Distinct())
+        foreach (RunPoint point in lesson.Moments.Select(static moment => moment.Point).Distinct())
         {
             await lab.VisitAsync(point);
             NodeCopy[] nodes = await lab.InTurnAsync<NodeCopy[]>(() => [.. lab.Find(Group).Nodes.Select(NodeCopy.Of)]);
@@ -216,7 +216,7 @@ internal sealed partial class StoryCheck(Scenario scenario, Dictionary<string, i
         }
 
         // Otherwise the page would say that its user has left the lesson.
-        await lab.VisitAsync(lesson.Moments[0].Point!.Value);
+        await lab.VisitAsync(lesson.Moments[0].Point);
         Require(
             (await lab.Stepping.GetKnownRunAsync()).Commands.Count == recording.Commands.Count, "way back", "the rest of the run is lost");
     }

@@ -42,6 +42,21 @@ public sealed class VariantStoryTests
         Assert.Equal(variant == "standard", lines.Any(static line => line.Contains("majority", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public async Task A_scenario_runs_the_chosen_variant_and_so_do_the_links_of_its_steps()
+    {
+        await using SimulatedLab host = SimulatedLab.Start();
+        Scenario scenario = ScenarioLibrary.Shipped.Load("split-leader-in-minority");
+        ScenarioPlay play = new ScenarioPlays(host, new KeptFiles()).Start(scenario, ScenarioPlays.Simulated, 1, variant: "half-commits");
+        await Deadlines.UntilAsync("the end of the run", () => !play.IsRunning);
+        Dictionary<string, string?> link = new(play.At(play.Timeline[0])!.ToParameters());
+
+        await using OpenedWorld world = await new RunOpener(new(), new()).OpenAsync(RunAddress.From(link.GetValueOrDefault));
+
+        Assert.Contains("--variant half-commits", await play.Report!.MakeAsync(), StringComparison.Ordinal);
+        Assert.Equal("half-commits", (await world.Lab.Group("default").GetStatusAsync()).Variant);
+    }
+
     private sealed class HalfCommits : RaftVariant
     {
         public override string Name => "half-commits";

@@ -124,6 +124,7 @@ public static class SearchEvidence
         SearchPlan plan = run.Plan;
         string hash = FailingRun.HashText(result.EventHash);
         bool held = result.Violations.Count == 0;
+        IReadOnlyList<Violation> violations = RunFaults.Dated(result);
         return new RunEvidence
         {
             Title = $"Run {plan.Seed} of the search",
@@ -142,7 +143,7 @@ public static class SearchEvidence
             ],
             Violations =
             [
-                .. result.Violations.Select(violation =>
+                .. violations.Select(violation =>
                     $"{violation.Property} at {violation.Time.TotalSeconds:0.000000} s:\n{violation.Fact}\nbut {violation.Conflict}"),
             ],
             Commands = commands,
@@ -158,7 +159,7 @@ public static class SearchEvidence
                     Held = held,
                     EventHash = hash,
                     DurationMs = result.SimulatedTime.TotalMilliseconds,
-                    Violations = result.Violations.Select(violation => new
+                    Violations = violations.Select(violation => new
                     {
                         Property = violation.Property.ToString(),
                         TimeMs = violation.Time.TotalMilliseconds,
