@@ -44,7 +44,7 @@ public sealed class SafetyWatchTests
     });
 
     [Fact]
-    public void Looking_again_counts_no_entry_and_no_leader_twice() => Run(1, null, 3, async (lab, group) =>
+    public void Looking_again_counts_no_entry_twice() => Run(1, null, 3, async (lab, group) =>
     {
         SafetyWatch watch = new(group.Group);
         await group.SetAsync("x", 1);
@@ -59,6 +59,29 @@ public sealed class SafetyWatchTests
         static bool IsOfApplied(PropertyCheck check) => check.Property == SafetyProperty.StateMachineSafety;
 
         static bool IsNotSampled(PropertyCheck check) => check.Property != SafetyProperty.Monotonicity;
+    });
+
+    /// <summary>Without CheckQuorum the second leader stays, so each look sees two leaders that have entries to be judged by.</summary>
+    [Fact]
+    public void Two_leaders_in_a_split_count_once_each_however_often_they_are_seen() => SimulatedLab.Run(new(), async lab =>
+    {
+        RaftOptions plain = new() { CheckQuorum = false, LeaderStickiness = false };
+        await lab.CreateGroupAsync(new GroupSpecification { Name = "default", Options = plain });
+        ILabGroup group = lab.Group("default");
+        SafetyWatch watch = new(group);
+        await lab.DelayAsync(TimeSpan.FromSeconds(2));
+        await watch.ObserveAsync();
+        NodeId second = (await group.GetStatusAsync()).Nodes.First(static node => node.Role == Role.Follower).Id;
+        await group.TransferLeadershipAsync(second);
+        await group.PartitionAsync([[second]]);
+        await lab.DelayAsync(TimeSpan.FromSeconds(2));
+        Assert.Equal(2, (await group.GetStatusAsync()).Nodes.Count(static node => node.Role == Role.Leader));
+
+        for (int look = 0; look < 3; look++)
+        {
+            PropertyCheck check = (await watch.ObserveAsync()).Single(static one => one.Property == SafetyProperty.LeaderCompleteness);
+            Assert.StartsWith("2 leaders had", check.Basis, StringComparison.Ordinal);
+        }
     });
 
     [Fact]
