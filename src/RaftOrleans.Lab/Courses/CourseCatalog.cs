@@ -1,11 +1,11 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>This project's own tests of the situations in lab 3 of MIT's course 6.5840, under the names that its students know.</summary>
+/// <summary>Follows the names, steps and limits of the tests in lab 3 of MIT's course 6.5840, in our code and words.</summary>
 internal static class CourseCatalog
 {
     public static Course Raft { get; } = new(
         "mit-6.5840",
-        "MIT 6.5840, lab 3: this project's own tests of its situations",
+        "MIT 6.5840, lab 3: the steps and limits of its tests, in this project's code",
         [
             Reliable("TestInitialElection3A", 3, ElectionTests.InCalm, "A new group elects a leader"),
             Reliable("TestReElection3A", 3, ElectionTests.AfterCuts, "Two nodes of three elect; one cannot"),
