@@ -68,7 +68,6 @@ public partial class DocumentationTests
     }
 
     [Theory]
-    [InlineData("docs/storage.md", "When files are damaged")]
     [InlineData("docs/library/storage.md", "## When files are damaged")]
     [InlineData("docs/library/clustering.md", "`Members`")]
     [InlineData("docs/library/testing.md", "RunScenarioAsync")]
