@@ -107,7 +107,6 @@ internal static class CommandGroups
         new WorldCommands(),
         new SteppingCommands(),
         new OpenCommands(),
-        new DemoCommands(),
         new BenchCommands(),
         new ScenarioCommands(),
         new MenuCommands(),

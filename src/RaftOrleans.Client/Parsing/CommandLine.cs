@@ -68,7 +68,7 @@ internal sealed class CommandLine
             Output = _scope.Host.Out,
             Error = _scope.Host.Error,
             EnableDefaultExceptionHandler = false,
-            // Program.cs handles interrupts: the demo may need longer than a fixed limit to tidy up.
+            // Program.cs handles interrupts: a scenario on the host may need longer than a fixed limit to tidy up.
             ProcessTerminationTimeout = null,
         };
 

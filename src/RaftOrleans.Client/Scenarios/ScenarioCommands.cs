@@ -2,11 +2,13 @@ using System.CommandLine;
 
 namespace RaftOrleans.Client;
 
-/// <summary>Experiments as files: <c>scenario list</c>, <c>scenario show</c>, <c>scenario run</c>.</summary>
+/// <summary>Experiments as files: <c>scenario list</c>, <c>scenario show</c>, <c>scenario run</c> and <c>demo</c>.</summary>
 internal sealed class ScenarioCommands : ICommandGroup
 {
     /// <summary>Most problems of a file that are told: the first ones explain the rest.</summary>
     private const int MostProblems = 20;
+
+    private const string Demo = "leader-crash";
 
     private readonly ScenarioArguments _arguments = new();
 
@@ -36,6 +38,18 @@ internal sealed class ScenarioCommands : ICommandGroup
             Telling(RunAsync)));
         scenario.Add(new ScenarioSaveCommand().Create(scope));
         yield return scope.Handle(scenario, Telling(ListAsync));
+        yield return scope.Handle(
+            new Command("demo", $"Crash a leader on the host while clients write; short for 'scenario run {Demo} --on host'"),
+            Telling(DemoAsync));
+    }
+
+    private static async Task<int> DemoAsync(Invocation run, CancellationToken cancellation)
+    {
+        Scenario scenario = Reading(static () => ScenarioLibrary.Shipped.LoadDraft(Demo)).Valid();
+        ScenarioTeller teller = new(run, false);
+        ScenarioResult result = await HostScenario.RunAsync(run, scenario, new(scenario.Text, scenario.Seed), teller, cancellation);
+        teller.End(scenario, result);
+        return Finish(run, scenario, result);
     }
 
     private Task<int> ListAsync(Invocation run, CancellationToken cancellation)
@@ -152,6 +166,11 @@ internal sealed class ScenarioCommands : ICommandGroup
             $"{scenario.Name}-{seed}",
             scenario.Text + _arguments.CommandOf(run, [world], seed, varied: []),
             result.Trace);
+        return Finish(run, scenario, result);
+    }
+
+    private static int Finish(Invocation run, Scenario scenario, ScenarioResult result)
+    {
         if (run.Json)
         {
             run.Terminal.Json(result);

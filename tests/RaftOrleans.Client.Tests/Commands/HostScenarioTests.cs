@@ -102,6 +102,18 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task The_demo_crashes_a_leader_of_its_own_group_on_the_host()
+    {
+        Raft told = (await Raft.RunAsync(_host.Options, "demo")).Succeeds();
+        JsonElement result = (await Raft.RunAsync(_host.Options, "demo", "--json")).Succeeds().Json;
+
+        Assert.Contains("of the host", told.Lines[1], StringComparison.Ordinal);
+        Assert.Contains("leader-crash holds", told.Out, StringComparison.Ordinal);
+        Assert.True(result.GetProperty("held").GetBoolean());
+        Assert.Equal(["default"], await _host.Lab.GetGroupsAsync());
+    }
+
+    [Fact]
     public async Task What_the_host_cannot_run_is_refused_with_the_remedy()
     {
         (await RunAsync("--on", "host", "--break", "11")).EndsWith(ExitCode.Usage).Says(
