@@ -28,32 +28,29 @@ internal static class MemberActions
         return new MemberResult($"{node} runs and is not a member yet", [node], Effects.OfNewNode(node, network));
     }
 
-    /// <summary>Changes the members. A wiped node that joins takes the place of its earlier selves, which can never vote.</summary>
+    /// <summary>Makes exactly this change. It warns if a wiped node joins while an earlier self, which can never answer, stays.</summary>
     /// <param name="within">The timeout of the change; null for that of the lab.</param>
     /// <param name="promotionWait">How long to wait for new voters, so that the next command meets the same voters in both worlds.</param>
     /// <exception cref="LabException">No leader has confirmed the change.</exception>
     public static async Task<MemberResult> ChangeMembersAsync(
-        this ILabGroup group, ILab lab, MembershipChange asked, TimeSpan? within, TimeSpan promotionWait, CancellationToken cancellation)
+        this ILabGroup group, ILab lab, MembershipChange change, TimeSpan? within, TimeSpan promotionWait, CancellationToken cancellation)
     {
         GroupStatus status = await group.GetStatusAsync(cancellation);
         Membership members = GroupMembers.Of(status.Nodes);
-        NodeId[] named = [.. asked.Voters, .. asked.Learners, .. asked.Removed];
-        NodeId[] lost = [.. asked.Voters.Concat(asked.Learners).SelectMany(node => EarlierSelves(members, node)).Except(named)];
-        MembershipChange change = asked with { Removed = [.. asked.Removed, .. lost] };
+        NodeId[] named = [.. change.Voters, .. change.Learners, .. change.Removed];
+        NodeId[] lost = [.. change.Voters.Concat(change.Learners).SelectMany(node => EarlierSelves(members, node)).Except(named)];
         string? warning = Effects.OfMembers(change, status, await group.GetNetworkAsync(cancellation));
         long index = await group.ChangeMembershipAsync(change, within, cancellation);
         warning ??= await AwaitPromotionAsync(lab, group, new Promotion(change, status), promotionWait, cancellation);
-        string also = lost is [] ? "" : $", which also removes the wiped {Prose.List(lost.Select(static node => $"{node}"))}";
-        return new MemberResult($"the membership changes with entry {index}{also}", [.. named, .. lost], warning);
+        string? stays = lost is [] ? null : $"the members still include the wiped {Names(lost)}, which you should remove";
+        return new MemberResult($"the membership changes with entry {index}", named, Both(warning, stays));
     }
 
-    /// <summary>Makes a node a member, after any change in progress. A wiped learner returns as a learner; all others vote.</summary>
+    /// <summary>Makes a node a member, after any change in progress. A wiped node takes the place and the role of its earlier self.</summary>
     /// <exception cref="LabException">No leader can commit, or none has confirmed the change.</exception>
     public static async Task<MemberResult> MakeMemberAsync(this ILabGroup group, ILab lab, NodeId node, CancellationToken cancellation)
     {
-        Membership members = GroupMembers.Of((await RequireLeaderAsync(lab, group, "the members stay as they are", cancellation)).Nodes);
-        bool learns = EarlierSelves(members, node).Any() && ReplacedNode.ChangeFor(members, node).Voters.IsEmpty;
-        MembershipChange change = learns ? new() { Learners = [node] } : new() { Voters = [node] };
+        await RequireLeaderAsync(lab, group, "the members stay as they are", cancellation);
         MemberResult? result = null;
         LabException? refusal = null;
         await lab.WaitUntilAsync(TryAsync, LabGroupSessions.DefaultWithin, cancellation);
@@ -61,9 +58,14 @@ internal static class MemberActions
 
         async Task<bool> TryAsync()
         {
+            Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
+            NodeId[] lost = [.. EarlierSelves(members, node)];
+            MembershipChange change =
+                lost is [] ? new() { Voters = [node] } : ReplacedNode.ChangeFor(members, node) with { Removed = [.. lost] };
             try
             {
                 result = await group.ChangeMembersAsync(lab, change, within: null, PromotionWait, cancellation);
+                result = lost is [] ? result : result with { Done = $"{result.Done}, which also removes the wiped {Names(lost)}" };
             }
             catch (LabException refused) when (refused.Reason == LabFailure.Conflict)
             {
@@ -89,8 +91,7 @@ internal static class MemberActions
         try
         {
             MemberResult joined = await group.MakeMemberAsync(lab, node, NeverCancelled);
-            string[] warnings = [.. new[] { joined.Warning, start.Warning }.OfType<string>()];
-            return joined with { Warning = warnings is [] ? null : string.Join("; ", warnings) };
+            return joined with { Warning = Both(joined.Warning, start.Warning) };
         }
         catch (LabException failure)
         {
@@ -115,6 +116,10 @@ internal static class MemberActions
     /// <summary>The members that were this server before it lost its disk.</summary>
     public static IEnumerable<NodeId> EarlierSelves(Membership members, NodeId node) =>
         members.All.Where(member => member.Number == node.Number && member.Incarnation < node.Incarnation);
+
+    private static string Names(NodeId[] nodes) => Prose.List(nodes.Select(static node => $"{node}"));
+
+    private static string? Both(string? one, string? other) => one is null || other is null ? one ?? other : $"{one}; {other}";
 
     /// <returns>False if a node knows it as a member, or the group is no longer the one in which it was started.</returns>
     private static async Task<bool> StopStrangerAsync(ILabGroup group, GroupStatus before, NodeId node)
