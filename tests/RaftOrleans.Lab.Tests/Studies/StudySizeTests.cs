@@ -20,6 +20,7 @@ public sealed class StudySizeTests
     [InlineData("snapshotEntries=2, 500", "2 500")]
     [InlineData("snapshotEntries=100,200,500", "100 200 500")]
     [InlineData("keys=10,100", "10 100")]
+    [InlineData("maxEntriesPerMessage=1,100", "1 100")]
     public void A_list_is_read_as_it_is_meant(string list, string values) =>
         Assert.Equal(values.Split(' '), Variation.Parse(list, ["p"])!.Levels.Select(static level => level[0].Text));
 
@@ -31,9 +32,8 @@ public sealed class StudySizeTests
     [InlineData("delay=2,1s", "2s,1s")]
     [InlineData("loss=0,1,5%", "0,1%,5%")]
     [InlineData("delay/nodes=1/3,2s/5", "1s,2s")]
-    [InlineData("snapshotEntries=10,000", "write '10000' or '10, 000'")]
-    [InlineData("snapshotEntries=2,500", "write '2500' or '2, 500'")]
-    [InlineData("rate=1,000,10,000", "write '1000,10000' or '1, 000, 10, 000'")]
+    [InlineData("snapshotEntries=10,000", "write ten thousand as 10000")]
+    [InlineData("rate=1,000,10,000", "write ten thousand as 10000")]
     public void A_list_with_two_readings_is_refused(string list, string advice) =>
         Assert.EndsWith(advice, Assert.Throws<LabException>(() => Variation.Parse(list, [])).Message, StringComparison.Ordinal);
 

@@ -9,24 +9,16 @@ internal static partial class ValueList
     private const int LeastOfSmallerUnit = 10;
 
     /// <summary>Splits a typed list at its commas.</summary>
-    /// <exception cref="LabException">A comma may also group the digits of a number, as in <c>10,000</c> or <c>2,500</c>.</exception>
-    public static string[] Split(string names, string list, IReadOnlyList<string> parameters)
+    /// <exception cref="LabException">A comma groups the digits of a number, as the zeros in <c>10,000</c> show.</exception>
+    public static string[] Split(string names, string list)
     {
-        string[] values = list.Split(',');
-        string joined = GroupedDigits().Replace(list, static number => number.Value.Replace(",", "", StringComparison.Ordinal));
-        bool hasPaddedPart = GroupedDigits().Matches(list).Any(static number => number.Value.Contains(",0", StringComparison.Ordinal));
-        if (hasPaddedPart || (values.Length == 2 && joined != list && IsOneValue()))
+        if (GroupedDigits().Matches(list).Any(static number => number.Value.Contains(",0", StringComparison.Ordinal)))
         {
             throw new LabException(
-                LabFailure.Invalid,
-                $"{names} is '{list}', in which a comma may group digits or separate values; "
-                + $"write '{joined}' or '{string.Join(", ", values)}'");
+                LabFailure.Invalid, $"{names} is '{list}', in which each comma separates values; write ten thousand as 10000");
         }
 
-        return values;
-
-        bool IsOneValue() => !names.Contains('/', StringComparison.Ordinal)
-            && ((YamlTextShape)ScenarioSetting.Find(names.Trim(), parameters).Field.Shape).Read(list) == joined.Trim();
+        return list.Split(',');
     }
 
     /// <exception cref="LabException">A value is invalid, or the list can be read in two ways.</exception>

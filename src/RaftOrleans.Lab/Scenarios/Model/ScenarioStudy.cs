@@ -54,7 +54,7 @@ internal sealed record Variation(IReadOnlyList<ScenarioSetting> Settings, IReadO
             return null;
         }
 
-        return Read(names, ValueList.Split(names, values, parameters), parameters);
+        return Read(names, ValueList.Split(names, values), parameters);
     }
 
     /// <param name="names">A setting, or several with slashes between them. The values then have slashes too.</param>
