@@ -106,6 +106,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
 
         _options.StateMachines.Create(specification.StateMachine);
         Do(new WorldCommand.CreateGroup(specification));
+        _kept.Remove(specification.Name);
     });
 
     /// <inheritdoc/>
@@ -346,10 +347,6 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         Find(group);
         return _runner.MachineOf(group);
     }
-
-    /// <summary>Only in a turn. No scenario moves the groups of an opened run any more.</summary>
-    internal (bool NumberedNodes, bool IsOfScenario) FlagsOf(string group) =>
-        (_runner.HasNumberedNodes(group), _runner.IsTemporary(group) && !IsOpened);
 
     /// <summary>A group's events. Only in a turn.</summary>
     internal EventFeed FeedOf(string group)

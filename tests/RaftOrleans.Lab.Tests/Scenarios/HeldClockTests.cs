@@ -21,6 +21,22 @@ public sealed class HeldClockTests
         Assert.True(lab.IsOfScenario);
     }
 
+    [Fact]
+    public async Task A_kept_group_of_the_simulator_belongs_to_its_scenario_only_during_the_run()
+    {
+        await using SimulatedLab lab = SimulatedLab.Start();
+        Scenario scenario = ScenarioFile.Parse("steps: [{ wait: 1ms, say: Look., stop: a }]", "kept.yaml");
+        List<bool> seen = [];
+        ScenarioRunOptions options = new() { KeepGroup = true, AtStop = (_, _) => LookAsync() };
+
+        await new LiveScenario(lab, scenario, options).RunAsync(default);
+        await LookAsync();
+
+        Assert.Equal([true, false], seen);
+
+        async Task LookAsync() => seen.Add((await lab.Group((await lab.GetGroupsAsync()).Single()).GetStatusAsync()).IsOfScenario);
+    }
+
     private sealed class WatchedLab(ILab inner) : TamperedLab(inner), IRealTimeLab, IRunWatch
     {
         private string _group = "";

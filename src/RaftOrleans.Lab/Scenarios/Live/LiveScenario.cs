@@ -53,7 +53,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
                 // A user who steps through the run decides about another one.
                 if (result.Undecided is null || run == MaxRuns || RunsOnce || options.AtStop is not null)
                 {
-                    await (options.KeepGroup && watch is not null ? watch.KeepGroupAsync() : Task.CompletedTask);
+                    await (options.KeepGroup ? KeepGroupAsync(watch) : Task.CompletedTask);
                     mustDelete = !options.KeepGroup;
                     result = result with { KeptGroup = options.KeepGroup ? Group : null };
                     await (Ending?.Invoke(result, cancellation) ?? Task.CompletedTask);
@@ -80,6 +80,9 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             }
         }
     }
+
+    private Task KeepGroupAsync(IRunWatch? watch) =>
+        watch?.KeepGroupAsync() ?? (lab as SimulatedLab)?.KeepGroupAsync(Group) ?? Task.CompletedTask;
 
     private void CheckWorld()
     {
