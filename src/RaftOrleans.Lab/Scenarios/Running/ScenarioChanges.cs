@@ -59,13 +59,26 @@ internal static class ScenarioChanges
         }
 
         GroupSpecification changed = Set(file, values).Group;
+        (LinkFaults links, LinkFaults newLinks) = (group.Network ?? LinkFaults.None, changed.Network ?? LinkFaults.None);
+        links = links with
+        {
+            Drop = Sets("network.loss") ? newLinks.Drop : links.Drop,
+            Delay = Sets("network.delay") ? newLinks.Delay : links.Delay,
+            Jitter = Sets("network.jitter") ? newLinks.Jitter : links.Jitter,
+        };
         return group with
         {
-            Nodes = values.Any(static value => value.Setting.Path == "group.nodes") ? changed.Nodes : group.Nodes,
+            Nodes = Sets("group.nodes") ? changed.Nodes : group.Nodes,
             Options = changed.Options,
-            Network = changed.Network ?? group.Network,
-            Layout = changed.Layout ?? group.Layout,
+            Network = links.IsNone ? null : links,
+
+            // Of a layout, only the bandwidth is a single value that can be set.
+            Layout = Sets("network.bandwidth") && group.Layout is { } layout
+                ? layout with { BytesPerSecond = changed.Layout?.BytesPerSecond ?? 0 }
+                : changed.Layout ?? group.Layout,
         };
+
+        bool Sets(string path) => values.Any(value => value.Setting.Path == path);
     }
 
     private static Scenario Set(Scenario scenario, IReadOnlyList<SettingValue> settings)
