@@ -42,6 +42,9 @@ public sealed class HeldCallTests(GrainHost host)
             ManualLab.For(host.Lab, cut).Group.ProposeAsync(Command, N1, Within),
             ManualLab.For(host.Lab, dead).Group.ProposeAsync(Command, via: null, Within));
 
+        // A plain call counts real time, so the hold outlasts the timeout.
+        await cut.ProposeAsync(Command, within: Within + TimeSpan.FromSeconds(1));
+        Assert.False(writing.IsCompleted);
         await Task.WhenAll(host.Lab.ClockOf(cut.Name).ResumeAsync(), host.Lab.ClockOf(dead.Name).ResumeAsync());
 
         ProposalAnswer[] answers = await writing.WaitAsync(Patience);

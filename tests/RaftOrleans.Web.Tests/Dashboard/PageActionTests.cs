@@ -49,7 +49,9 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
         {
             await using ApiHost api = await ApiHost.StartAsync(_lab);
             JsonElement answer = await api.SendAsync("/api/control/members", """{"voters": ["n2.1"]}""");
-            Assert.Contains("also removes the wiped n2", answer.GetProperty("message").GetString(), StringComparison.Ordinal);
+            Assert.Contains("still include the wiped n2", answer.GetProperty("message").GetString(), StringComparison.Ordinal);
+            await PageBehind.SettledAsync(_lab);
+            await api.SendAsync("/api/control/members", """{"removed": ["n2"]}""");
         }
 
         Assert.Equal([N1, next, N3], GroupMembers.Of((await PageBehind.SettledAsync(_lab)).Nodes).All.Order());
@@ -107,6 +109,24 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
         await _page.Actions.MoveAsync(N4, N1);
 
         Assert.Equal(before.Links, (await Group.GetNetworkAsync()).Links);
+    }
+
+    [Fact]
+    public async Task A_leader_whose_removal_is_not_committed_is_not_refused_as_a_leader()
+    {
+        NodeId leader = (await Group.GetStatusAsync()).Leader;
+        foreach (NodeId other in new[] { N1, N2, N3 }.Where(node => node != leader))
+        {
+            await Group.CutAsync(leader, other);
+        }
+
+        await Group.RequestAsync(new MembershipRequest(new() { Removed = [leader] }), leader, TimeSpan.FromMilliseconds(10));
+
+        await ForcedLeader.LeadAsync(_lab, Group, leader, TimeSpan.FromSeconds(1));
+
+        GroupStatus status = await Group.GetStatusAsync();
+        Assert.Equal(leader, status.Leader);
+        Assert.False(GroupMembers.Of(status.Nodes).Contains(leader));
     }
 
     [Fact]

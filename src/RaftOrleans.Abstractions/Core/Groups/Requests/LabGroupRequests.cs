@@ -51,7 +51,12 @@ public static class ForcedLeader
     {
         GroupStatus status = await group.GetStatusAsync(cancellation);
         Membership members = GroupMembers.Of(status.Nodes);
-        if (status.Node(node).Id is var id && !members.IsVoter(id) && !members.Joining.Contains(id))
+        NodeId id = status.Node(node).Id;
+
+        // A voter can lead until its removal is committed (dissertation, section 4.2.2).
+        bool isPending = status.Nodes.Max(static one => one.MembershipIndex) > status.Nodes.Max(static one => one.CommitIndex);
+        bool isLeaving = isPending && status.Node(node).EarlierMembership?.IsVoter(id) == true;
+        if (!members.IsVoter(id) && !members.Joining.Contains(id) && !isLeaving)
         {
             string what = members.Contains(id) ? "a learner" : "not a member";
             throw new LabException(LabFailure.Conflict, $"{node} cannot lead, because it is {what}, and only voters can");
