@@ -84,8 +84,12 @@ internal sealed class DirectLines
             line.Close();
         }
 
+        // Each connection without an answer doubles the pause before the next one.
         int pause = RedialBeats * slowdown;
-        if (++_sinceDial < pause << Math.Min(unanswered.Count, MaxUnanswered) || heard?.SilentBeats < pause)
+        int dialPause = pause << Math.Min(unanswered.Count, MaxUnanswered);
+        bool isHeardLately = heard is not null && heard.SilentBeats < pause;
+        _sinceDial++;
+        if (_sinceDial < dialPause || isHeardLately)
         {
             return null;
         }

@@ -44,17 +44,31 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     /// <returns>Whether the greeting is news.</returns>
     public bool Note(Greeting greeting, SiloLink? link)
     {
+        if (!IsNews(greeting))
+        {
+            return false;
+        }
+
+        (Greeting, Link) = (greeting, link);
+        if (Home is not null && greeting.IsRunning && link?.Name is { } silo)
+        {
+            Home = silo;
+        }
+
+        return true;
+    }
+
+    private bool IsNews(Greeting greeting)
+    {
+        if (Greeting is { } known && greeting.Silo.Equals(known.Silo))
+        {
+            return greeting.Stamp > known.Stamp;
+        }
+
         // A node that has moved may take leave from its old silo after it has greeted from the new one.
         // A former member may even still run there.
         bool isFormer = Greeting is { IsRunning: true } && greeting.Incarnation < Greeting.Incarnation;
-        bool isNews = greeting.Silo.Equals(Greeting?.Silo) ? greeting.Stamp > Greeting!.Stamp : (greeting.IsRunning && !isFormer) || IsLost;
-        if (isNews)
-        {
-            (Greeting, Link) = (greeting, link);
-            Home = Home is not null && greeting.IsRunning ? link?.Name ?? Home : Home;
-        }
-
-        return isNews;
+        return IsLost || (greeting.IsRunning && !isFormer);
     }
 
     /// <param name="identity">That of the sender's group.</param>

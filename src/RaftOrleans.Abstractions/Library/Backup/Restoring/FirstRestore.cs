@@ -175,8 +175,7 @@ internal sealed class FirstRestore(IFirstRestoreHost host, BackupRules rules)
                 throw NotRecovered(claim.IsOver ? "the cluster has other data by now" : $"silo '{claim.Silo}' has a recovery too");
             }
 
-            bool isFree = claim is null || (!claim.IsOver && claim.Silo != host.Name
-                && (recovers ? rules.RecoveryGoesFirst() : !claim.IsRecovery && !isEarly && !host.IsActive(claim.Silo)));
+            bool isFree = claim is null || MayTakeOver(claim, recovers, isEarly);
             if (!host.HasArchive || !isFree)
             {
                 return (claim, revision);
@@ -189,5 +188,21 @@ internal sealed class FirstRestore(IFirstRestoreHost host, BackupRules rules)
 
             await host.WriteAsync(new RestoreClaim(host.Name, IsOver: false, recovers), revision, stop);
         }
+    }
+
+    private bool MayTakeOver(RestoreClaim claim, bool recovers, bool isEarly)
+    {
+        if (claim.IsOver || claim.Silo == host.Name)
+        {
+            return false;
+        }
+
+        if (recovers)
+        {
+            return rules.RecoveryGoesFirst();
+        }
+
+        // A backup never takes the place of a recovery, which has newer data.
+        return !claim.IsRecovery && !isEarly && !host.IsActive(claim.Silo);
     }
 }
