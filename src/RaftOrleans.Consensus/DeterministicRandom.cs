@@ -10,7 +10,7 @@ namespace RaftOrleans.Consensus;
 /// The algorithm is xoshiro256** by David Blackman and Sebastiano Vigna. Its state comes from SplitMix64 by Guy Steele, Doug Lea and
 /// Christine Flood, with the mixing constants of David Stafford.
 /// </remarks>
-public sealed class DeterministicRandom
+internal sealed class DeterministicRandom
 {
     /// <summary>2^64 divided by the golden ratio. Number n of SplitMix64 is the scrambled sum of the seed and n strides.</summary>
     private const ulong Stride = 0x9E3779B97F4A7C15;

@@ -3,7 +3,7 @@ namespace RaftOrleans.Lab;
 /// <summary>The host's rules for groups that users create, through the API or on a page.</summary>
 /// <param name="Options">How the nodes of new groups behave.</param>
 /// <param name="MaxGroups">Most groups; 1 to 100,000.</param>
-public sealed record GroupRules(RaftOptions Options, int MaxGroups)
+internal sealed record GroupRules(RaftOptions Options, int MaxGroups)
 {
     /// <summary>The rules of a host without settings.</summary>
     public static GroupRules Default { get; } = new(RaftOptions.Default, 20_000);

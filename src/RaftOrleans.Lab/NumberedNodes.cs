@@ -7,7 +7,7 @@ namespace RaftOrleans.Lab;
 /// The names of nodes in a group with <see cref="GroupSpecification.NumberedNodes"/>. Nodes, disks and recordings know only n1, n2, n3:
 /// the names change where they are shown.
 /// </summary>
-public static partial class NumberedNodes
+internal static partial class NumberedNodes
 {
     /// <summary>Whether a group has the setting. The answer is false for a group that is missing or cannot be reached.</summary>
     public static async ValueTask<bool> AreInAsync(ILabGroup group, CancellationToken cancellationToken)

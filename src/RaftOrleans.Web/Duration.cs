@@ -4,7 +4,7 @@ namespace RaftOrleans.Web;
 /// Durations as people write them: <c>150ms</c>, <c>2s</c>, <c>1.5m</c>, <c>1h</c>, <c>100us</c>, or <c>00:00:00.15</c>. A bare number is
 /// rejected, because its unit is unknown.
 /// </summary>
-public static class Duration
+internal static class Duration
 {
     /// <summary>What is allowed, in words for an error message.</summary>
     public const string Allowed = "a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff";

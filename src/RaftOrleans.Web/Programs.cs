@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web;
 
 /// <summary>What users type to start the programs: their names where they are installed as tools, else the way from the checkout.</summary>
-public static class Programs
+internal static class Programs
 {
     private static readonly bool AreInstalled =
         AppContext.BaseDirectory.Split('/', '\\').Any(static part => part is "raftorleans.tool" or "raftorleans.host");

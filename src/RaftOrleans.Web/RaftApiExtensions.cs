@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 namespace RaftOrleans.Web;
 
 /// <summary>Adds the REST API to a host. The host supplies the <see cref="Lab.ILab"/>.</summary>
-public static class RaftApiExtensions
+internal static class RaftApiExtensions
 {
     /// <summary>Adds what the API needs.</summary>
     /// <param name="configure">Sets options that have been checked.</param>

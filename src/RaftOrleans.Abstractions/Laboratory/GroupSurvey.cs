@@ -21,7 +21,7 @@ public sealed record LeaderCount(string? Silo, int Leaders, int Asleep);
 /// <param name="Total">How many groups there are in all.</param>
 /// <param name="Found">How many match the search, on all pages.</param>
 /// <param name="Next">The name after which the next page begins; null on the last one.</param>
-public sealed record GroupPage(IReadOnlyList<GroupStatus> Groups, int Total, int Found, string? Next)
+internal sealed record GroupPage(IReadOnlyList<GroupStatus> Groups, int Total, int Found, string? Next)
 {
     private const int AskedAtOnce = 32;
 

@@ -72,7 +72,7 @@ public interface ITracingLab
 }
 
 /// <summary>A lab whose calls to nodes have a price of their own, which a benchmark shows beside that of a write.</summary>
-public interface IBareCall
+internal interface IBareCall
 {
     /// <summary>Calls something that does nothing, the same way in which a node is called.</summary>
     /// <param name="group">The group; all callers of one group call the same thing.</param>
@@ -80,7 +80,7 @@ public interface IBareCall
 }
 
 /// <summary>A lab whose nodes may write to a real disk, whose sync time a benchmark shows beside the time of a write.</summary>
-public interface IBareSync
+internal interface IBareSync
 {
     /// <summary>Writes a little and synchronises it, one after the other, where the nodes' disks are.</summary>
     /// <returns>The time of each, or null where the nodes' disks are in no file.</returns>

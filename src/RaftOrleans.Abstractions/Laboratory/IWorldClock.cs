@@ -36,7 +36,7 @@ public sealed record ClockStatus(TimeSpan Now, bool IsPaused, double Speed, long
 
 /// <summary>The clock of a world whose time cannot be controlled: every method says so.</summary>
 /// <param name="reason">Why, in a few words.</param>
-public sealed class UnsupportedClock(string reason) : IWorldClock
+internal sealed class UnsupportedClock(string reason) : IWorldClock
 {
     /// <inheritdoc/>
     public Task<ClockStatus> GetStatusAsync(CancellationToken cancellation = default) => Refuse<ClockStatus>();

@@ -126,7 +126,7 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
 
 /// <summary>The stepping of a world that runs by itself: every method fails with that reason.</summary>
 /// <param name="reason">Why, in a few words.</param>
-public sealed class UnsupportedStepping(string reason) : IWorldStepping
+internal sealed class UnsupportedStepping(string reason) : IWorldStepping
 {
     /// <inheritdoc/>
     public Task<IReadOnlyList<PendingStep>> GetPendingAsync(CancellationToken cancellation = default) => Refuse<IReadOnlyList<PendingStep>>();

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A node by its name or its current role, which only the world knows: users think "the leader", not "n2".</summary>
-public sealed record NodeSelector
+internal sealed record NodeSelector
 {
     private const string Allowed = "n1, n2, ..., leader, follower, followers, random, crashed, others or all";
 

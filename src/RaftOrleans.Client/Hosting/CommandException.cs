@@ -1,6 +1,6 @@
 namespace RaftOrleans.Client;
 
-public static class ExitCode
+internal static class ExitCode
 {
     public const int Done = 0;
 
@@ -18,7 +18,7 @@ public static class ExitCode
 }
 
 /// <summary>Ends a command: one line that says what is wrong, perhaps one that says what to do, and the exit code.</summary>
-public class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
+internal class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
     : Exception(message, inner), IDiagnosed
 {
     public int ExitCode => exitCode;
@@ -51,7 +51,7 @@ public class CommandException(int exitCode, string message, string? advice = nul
 }
 
 /// <summary>A request to the server did not do what was asked.</summary>
-public sealed class RequestException(RequestFailure reason, string message, string? advice = null, Exception? inner = null)
+internal sealed class RequestException(RequestFailure reason, string message, string? advice = null, Exception? inner = null)
     : CommandException(ExitCodeOf(reason), message, advice, inner)
 {
     public RequestFailure Reason => reason;
@@ -70,7 +70,7 @@ public sealed class RequestException(RequestFailure reason, string message, stri
 }
 
 /// <summary>Why a request to the server did not do what was asked.</summary>
-public enum RequestFailure
+internal enum RequestFailure
 {
     /// <summary>No server answers there, or one that is not a RaftOrleans host. The request certainly had no effect.</summary>
     NoServer,

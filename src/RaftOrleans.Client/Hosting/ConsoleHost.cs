@@ -1,7 +1,7 @@
 namespace RaftOrleans.Client;
 
 /// <summary>The process around the program. Tests replace it to run the whole program.</summary>
-public sealed class ConsoleHost
+internal sealed class ConsoleHost
 {
     /// <summary>Width of tables that go into a pipe or a file: wide enough that nothing wraps.</summary>
     public const int UnlimitedWidth = 10_000;
@@ -57,7 +57,7 @@ public sealed class ConsoleHost
     };
 }
 
-public interface IKeyReader
+internal interface IKeyReader
 {
     /// <summary>Waits for the next key and shows nothing. Ctrl+C comes as a key.</summary>
     /// <returns>The key, or null when there will be no more.</returns>

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Client;
 
 /// <summary>The program <c>raft</c>, without the process around it.</summary>
-public static class RaftProgram
+internal static class RaftProgram
 {
     private const char Replacement = '\uFFFD';
 

@@ -5,7 +5,7 @@ namespace RaftOrleans.Client;
 /// <param name="Gateway">A silo's gateway, <c>host:port</c>, to talk to in place of a host's REST API; or null.</param>
 /// <param name="Timeout">How long the server may try before it says that it could not.</param>
 /// <param name="Token">Access token, or null. Never printed.</param>
-public sealed record ConnectionSettings(Uri Server, string? Gateway, string Group, TimeSpan Timeout, string? Token)
+internal sealed record ConnectionSettings(Uri Server, string? Gateway, string Group, TimeSpan Timeout, string? Token)
 {
     public const string DefaultServer = "http://127.0.0.1:8080";
 

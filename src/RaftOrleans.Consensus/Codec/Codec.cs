@@ -8,7 +8,7 @@ using System.Runtime.InteropServices;
 namespace RaftOrleans.Consensus;
 
 /// <summary>The limits of the binary format. Encoding and decoding reject everything beyond them.</summary>
-public static class CodecLimits
+internal static class CodecLimits
 {
     /// <summary>The version of the format: the first byte of everything that is encoded.</summary>
     public const byte Version = 1;
@@ -309,7 +309,7 @@ internal static class Varint
 }
 
 /// <summary>CRC-32C (Castagnoli), which detects every error of up to 32 neighbouring bits. It does not protect against forgery.</summary>
-public static class Checksum
+internal static class Checksum
 {
     /// <summary>Bytes that a stored checksum takes.</summary>
     public const int Size = sizeof(uint);

@@ -8,7 +8,7 @@ namespace RaftOrleans.Consensus;
 /// An entry is its term, timestamp in ticks of 100 ns, kind, and command with its length. Decoded commands may be slices of the input: it must
 /// not change afterwards, and it stays in memory as long as one of these entries does.
 /// </remarks>
-public static class EntryCodec
+internal static class EntryCodec
 {
     /// <summary>The fewest bytes of an entry without its index: term, timestamp, kind and length take one each.</summary>
     internal const int MinBodySize = 4;
@@ -150,7 +150,7 @@ public static class EntryCodec
 }
 
 /// <summary>Term and vote as bytes.</summary>
-public static class HardStateCodec
+internal static class HardStateCodec
 {
     /// <summary>Most bytes of an encoded hard state.</summary>
     public const int MaxSize = 1 + (2 * Varint.MaxSize);

@@ -11,7 +11,7 @@ namespace RaftOrleans.Consensus;
 /// input: it must not change afterwards, and it stays in memory as long as one of its entries does. Encoding and decoding reject negative
 /// terms, indexes, rounds and request numbers, so a node never receives one.
 /// </remarks>
-public static class MessageCodec
+internal static class MessageCodec
 {
     /// <summary>The fewest bytes of a message without the version: type, sender, receiver, term and one field.</summary>
     internal const int MinBodySize = 5;
@@ -268,7 +268,7 @@ public static class MessageCodec
 
 /// <summary>Several messages as bytes: what one node sends another at a time.</summary>
 /// <remarks>The remarks on <see cref="MessageCodec"/> apply here too.</remarks>
-public static class MessageBatch
+internal static class MessageBatch
 {
     /// <summary>Writes any number of messages.</summary>
     /// <exception cref="ArgumentException">

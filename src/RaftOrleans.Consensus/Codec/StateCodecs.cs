@@ -4,7 +4,7 @@ using System.Collections.Immutable;
 namespace RaftOrleans.Consensus;
 
 /// <summary>A membership as bytes: the command of an entry of kind <see cref="EntryKind.Membership"/>.</summary>
-public static class MembershipCodec
+internal static class MembershipCodec
 {
     /// <summary>Most members of a group, in all parts together.</summary>
     public const int MaxMembers = 1_000;
@@ -73,7 +73,7 @@ public static class MembershipCodec
 }
 
 /// <summary>A snapshot as bytes, with its checksum.</summary>
-public static class SnapshotCodec
+internal static class SnapshotCodec
 {
     /// <summary>Enough bytes for everything before the data, whatever the membership.</summary>
     private const int MaxHeadSize = 64 << 10;

@@ -176,7 +176,7 @@ public sealed class InstallSnapshot(
 }
 
 /// <summary>The reply to <see cref="InstallSnapshot"/>.</summary>
-public sealed class InstallSnapshotReply(
+internal sealed class InstallSnapshotReply(
     NodeId from, NodeId to, long term, LogPosition last, long received, bool isInstalled, long round)
     : Message(from, to, term)
 {
@@ -201,7 +201,7 @@ public sealed class InstallSnapshotReply(
 }
 
 /// <summary>A follower asks the leader for the index at which it may answer reads (dissertation, section 6.4).</summary>
-public sealed class ReadIndexRequest(NodeId from, NodeId to, long term, long request, bool mayUseLease = false) : Message(from, to, term)
+internal sealed class ReadIndexRequest(NodeId from, NodeId to, long term, long request, bool mayUseLease = false) : Message(from, to, term)
 {
     /// <summary>Whether the leader may answer from its lease (dissertation, section 6.4.1).</summary>
     public bool MayUseLease { get; } = mayUseLease;
@@ -214,7 +214,7 @@ public sealed class ReadIndexRequest(NodeId from, NodeId to, long term, long req
 }
 
 /// <summary>The reply to <see cref="ReadIndexRequest"/>.</summary>
-public sealed class ReadIndexReply(NodeId from, NodeId to, long term, long request, bool isGranted, long readIndex)
+internal sealed class ReadIndexReply(NodeId from, NodeId to, long term, long request, bool isGranted, long readIndex)
     : Message(from, to, term)
 {
     /// <summary>The follower's number for the request.</summary>

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Draws charts of a group and its clients over the last two minutes.</summary>
-public sealed class GroupCharts
+internal sealed class GroupCharts
 {
     /// <summary>One point for half a second.</summary>
     private const int SamplesPerPoint = 4;
@@ -171,4 +171,4 @@ public sealed class GroupCharts
 
 /// <param name="Now">The latest value as text.</param>
 /// <param name="Names">Names of the series, or none for a single one.</param>
-public sealed record ChartCard(string Title, string Now, string Unit, string Svg, IReadOnlyList<string> Names);
+internal sealed record ChartCard(string Title, string Now, string Unit, string Svg, IReadOnlyList<string> Names);

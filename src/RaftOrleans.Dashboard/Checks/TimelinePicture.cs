@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>The operations of clients, with leaders, faults and violations on the same axis.</summary>
-public sealed record TimelinePicture(string Svg, int Answered, int Failed, int Unknown)
+internal sealed record TimelinePicture(string Svg, int Answered, int Failed, int Unknown)
 {
     private const double Width = 1_400;
 

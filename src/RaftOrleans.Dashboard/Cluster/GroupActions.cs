@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>What buttons and keys do to a group, on every page.</summary>
-public sealed class GroupActions(DashboardState state, PageMessages messages)
+internal sealed class GroupActions(DashboardState state, PageMessages messages)
 {
     /// <summary>A message takes a hundredth of a second at most; so slowed down, users see it for two seconds.</summary>
     private const double WhileReplicating = 0.005;

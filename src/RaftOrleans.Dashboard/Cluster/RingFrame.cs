@@ -53,7 +53,7 @@ internal sealed record RingMessage(long Id, string From, string To, string Kind,
 /// <param name="B">The higher end.</param>
 /// <param name="Class">The classes of its style; empty where all is well.</param>
 /// <param name="Mark">What stands in the middle of the line, from A to B along the x axis; a path of an SVG.</param>
-public sealed record RingLink(NodeId A, NodeId B, string Class, string Mark, string Description)
+internal sealed record RingLink(NodeId A, NodeId B, string Class, string Mark, string Description)
 {
     private const string Cross = "M-7 -7L7 7M-7 7L7 -7";
     private const string ArrowToB = "M-6 -7L5 0L-6 7";

@@ -88,7 +88,7 @@ public sealed class RingLayout
 }
 
 /// <summary>The sides of a network: nodes that reach each other, directly or over others.</summary>
-public static class NetworkSides
+internal static class NetworkSides
 {
     /// <summary>The sides in the order of their first nodes; one side if nothing is split.</summary>
     /// <param name="network">Two nodes are separated if both directions of their link are cut.</param>
@@ -96,7 +96,7 @@ public static class NetworkSides
 }
 
 /// <summary>The look of a node. Its shape alone tells its state, for users who do not see colours.</summary>
-public static class NodeLook
+internal static class NodeLook
 {
     public const int LeaderCorners = 6;
     public const int CandidateCorners = 4;

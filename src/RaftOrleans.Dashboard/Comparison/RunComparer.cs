@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Runs a scenario, or the run of a world, twice: as it is, and with other options or another seed.</summary>
-public sealed class RunComparer(StateMachineRegistry machines)
+internal sealed class RunComparer(StateMachineRegistry machines)
 {
     private const int MostAtOnce = 2;
 

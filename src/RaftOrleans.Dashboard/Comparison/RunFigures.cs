@@ -6,7 +6,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Committed">The highest commit index.</param>
 /// <param name="LongestPause">The longest time between two commits; null with fewer than two.</param>
 /// <param name="Messages">Messages between nodes.</param>
-public sealed record RunFigures(int Elections, int Leaders, long Committed, TimeSpan? LongestPause, int Messages)
+internal sealed record RunFigures(int Elections, int Leaders, long Committed, TimeSpan? LongestPause, int Messages)
 {
     public static RunFigures Of(IEnumerable<TraceStep> steps)
     {

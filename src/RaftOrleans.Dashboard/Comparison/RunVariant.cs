@@ -5,7 +5,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>What differs in the second run of a comparison.</summary>
 /// <param name="Seed">Another seed; null for the same.</param>
 /// <param name="Options">Other values by their names, as <c>--set</c> takes them.</param>
-public sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, string>> Options)
+internal sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair<string, string>> Options)
 {
     internal const string VariantName = "variant";
     internal const string SeedParameter = "seed2";

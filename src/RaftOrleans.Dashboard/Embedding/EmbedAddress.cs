@@ -3,7 +3,7 @@ using System.Web;
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Addresses for frames in slides and other pages: <c>?embed=ring+logs</c> shows these parts alone, and no controls.</summary>
-public static class EmbedAddress
+internal static class EmbedAddress
 {
     public const string Parameter = "embed";
 

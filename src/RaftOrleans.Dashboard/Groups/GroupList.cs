@@ -5,7 +5,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>A page of the list of groups, in the order in which people count: g2 before g10.</summary>
 /// <param name="Total">How many groups there are in all.</param>
 /// <param name="HasMore">Whether another page follows.</param>
-public sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int Total, bool HasMore)
+internal sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int Total, bool HasMore)
 {
     private const int AskedAtOnce = 32;
 

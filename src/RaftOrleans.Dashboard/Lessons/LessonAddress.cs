@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>The address of a scenario's lesson, for links and menus of all pages.</summary>
-public static class LessonAddress
+internal static class LessonAddress
 {
     /// <summary>The stop with which a lesson begins.</summary>
     public const string Beginning = "start";

@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="isBusy">Whether clients write all the time, so that single entries are not worth a line.</param>
 /// <param name="isAlone">Whether to tell faults of network, disks and clocks too, because no scenario does.</param>
 /// <param name="isBroken">Whether the nodes have a bug, so that what they say of others may be wrong.</param>
-public sealed class LessonNarrator(bool isBusy, bool isAlone = false, bool isBroken = false)
+internal sealed class LessonNarrator(bool isBusy, bool isAlone = false, bool isBroken = false)
 {
     private const int MaxFailedElections = 4;
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>What the sentences of a lesson's moment name.</summary>
-public static class LessonSpotlight
+internal static class LessonSpotlight
 {
     /// <param name="logs">The visible part of the logs, or null.</param>
     public static Spotlight Of(LessonMoment moment, GroupSample sample, LogWindow? logs)

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Reads only the visible part of a group's logs: a log may have a million entries.</summary>
-public sealed class LogReader(ILabGroup group)
+internal sealed class LogReader(ILabGroup group)
 {
     /// <summary>Samples until the next read of a log whose node looks the same: a leader may have replaced an entry.</summary>
     private const int Patience = 8;

@@ -93,7 +93,7 @@ public enum LogCellState
 
 /// <summary>A mark below an entry: the progress of a node, by its own knowledge or by the leader's.</summary>
 /// <param name="Class">CSS class.</param>
-public sealed record LogMark(string Letter, string Class, long Index, string Words)
+internal sealed record LogMark(string Letter, string Class, long Index, string Words)
 {
     /// <param name="leader">The leader, or null.</param>
     public static IReadOnlyList<LogMark> Of(NodeStatus node, NodeStatus? leader)

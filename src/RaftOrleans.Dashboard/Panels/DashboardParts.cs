@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace RaftOrleans.Web.Dashboard;
 
-public static class DashboardParts
+internal static class DashboardParts
 {
     /// <summary>
     /// Adds the services of the dashboard's components. The host supplies the <see cref="ILab"/> and the <see cref="TimeProvider"/>.

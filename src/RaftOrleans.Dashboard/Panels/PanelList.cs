@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>All panels. A new one needs a line here; navigation, address and pages follow.</summary>
-public static class PanelList
+internal static class PanelList
 {
     /// <summary>Name of the page with the ring and all that can be done to a group.</summary>
     public const string Cluster = "cluster";

@@ -6,7 +6,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// Draws a part of a run as an SVG file that plays by itself, again and again: nodes on a ring, messages between them, and what happened. It
 /// needs no script and no other file.
 /// </summary>
-public sealed class RunAnimation
+internal sealed class RunAnimation
 {
     private const double Size = RingLayout.Size;
     private const double TextHeight = 70;

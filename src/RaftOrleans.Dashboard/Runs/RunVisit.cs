@@ -10,7 +10,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// A link never touches the world of the host, which others may be using: it opens a copy. Only a page that showed the host's world at that
 /// moment returns to it after a reload. The browser remembers this, and not the address, because others may open that too.
 /// </remarks>
-public sealed class RunVisit(
+internal sealed class RunVisit(
     DashboardState state, RunOpener opener, SavedRuns runs, ILab host, GroupWatches watches, GroupActivities activities,
     TimeProvider time, IJSRuntime script)
     : IAsyncDisposable

@@ -78,7 +78,7 @@ public sealed class SavedRuns
 }
 
 /// <summary>A recording as a text that fits into an address.</summary>
-public static class RunText
+internal static class RunText
 {
     /// <summary>Some programs cut off longer addresses when they pass them on.</summary>
     public const int MaxChars = 6_000;

@@ -67,7 +67,7 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
 }
 
 /// <summary>All scenarios that come with the program, read once.</summary>
-public static class ScenarioBook
+internal static class ScenarioBook
 {
     private static readonly Lazy<Task<IReadOnlyList<ScenarioEntry>>> Read = new(static () => Task.Run(ReadAll));
 

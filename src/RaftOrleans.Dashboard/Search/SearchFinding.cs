@@ -38,7 +38,7 @@ public sealed record SearchFinding(FailingRun Run, Lesson Lesson, RunAddress Add
 }
 
 /// <summary>The smallest known run of each broken rule, repeated on first request. All pages wait for the same repetition.</summary>
-public sealed class KnownFindings
+internal sealed class KnownFindings
 {
     private readonly ConcurrentDictionary<string, Lazy<Task<SearchFinding?>>> _all = new(StringComparer.Ordinal);
     private readonly Func<BrokenRule, SearchFinding?> _make;

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>The dialog that one browser shows, if any.</summary>
-public sealed class PageDialogs
+internal sealed class PageDialogs
 {
     private TaskCompletionSource<bool>? _answer;
 

@@ -75,7 +75,7 @@ public sealed record SpaceTimeScale(IReadOnlyList<NodeId> Nodes, TimeSpan Origin
 }
 
 /// <summary>Finds room for labels, the most important first. Texts without room are tooltips only.</summary>
-public sealed class SpaceTimeLabels
+internal sealed class SpaceTimeLabels
 {
     /// <summary>Messages have labels only if the picture shows no more time than this.</summary>
     private const double CloseSeconds = 0.2;
@@ -153,4 +153,4 @@ public sealed class SpaceTimeLabels
 }
 
 /// <param name="Y">The base line.</param>
-public sealed record SpaceTimeLabel((string Kind, long Number) Key, double X, double Y, string Text, string Class);
+internal sealed record SpaceTimeLabel((string Kind, long Number) Key, double X, double Y, string Text, string Class);

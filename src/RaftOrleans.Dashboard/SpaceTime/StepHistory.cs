@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Keeps the steps of a group for all browsers: the latest completely, the past in outline, at most a few megabytes.</summary>
-public sealed class StepHistory
+internal sealed class StepHistory
 {
     public const int FlightLimit = 24_000;
 

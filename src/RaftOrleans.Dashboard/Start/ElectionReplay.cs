@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// An election that is over, as a group that can be watched slowly: in real time it takes a fifth of a second. It is made from the messages
 /// and the states of the nodes at that time; what is not known of them is left out.
 /// </summary>
-public sealed class ElectionReplay
+internal sealed class ElectionReplay
 {
     /// <summary>How long a wait for a timer, and a round of votes, take on the screen, in seconds.</summary>
     private const double Waiting = 9;

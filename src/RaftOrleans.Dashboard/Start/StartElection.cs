@@ -3,7 +3,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>The latest election since a leader was lost, with what the user guessed about it.</summary>
 /// <param name="Lost">The leader that is missing, or none.</param>
 /// <param name="Since">A moment at which it was still there.</param>
-public sealed record StartElection(NodeId Lost, TimeSpan Since)
+internal sealed record StartElection(NodeId Lost, TimeSpan Since)
 {
     /// <summary>The node whose timer ran out first; none before that, and where another cause began the election.</summary>
     public NodeId First { get; private init; }

@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Words">The write, as <c>x = 1</c>.</param>
 /// <param name="Holders">The nodes whose logs have the entry.</param>
 /// <param name="IsCommitted">Whether one of them knows that it is committed.</param>
-public sealed record StartEntry(long Index, long Term, string Words, IReadOnlyList<NodeId> Holders, bool IsCommitted)
+internal sealed record StartEntry(long Index, long Term, string Words, IReadOnlyList<NodeId> Holders, bool IsCommitted)
 {
     /// <summary>All such writes in a part of the logs, the newest last.</summary>
     public static IReadOnlyList<StartEntry> Of(LogWindow logs) =>

@@ -5,7 +5,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Steps">The next step of the story, or several once it is told; none while something happens by itself.</param>
 /// <param name="Guesses">The nodes among which the user may guess whose timer runs out first; mostly none.</param>
 /// <param name="Done">The chapters that the user has seen to their end.</param>
-public sealed record StartScene(
+internal sealed record StartScene(
     string Sentence, IReadOnlyList<StartStep> Steps, IReadOnlyList<NodeId> Guesses, IReadOnlySet<StartChapter> Done)
 {
     public static StartScene Empty { get; } = new("", [], [], new HashSet<StartChapter>());
@@ -37,7 +37,7 @@ public sealed record StartScene(
 public sealed record ClientCall(NodeId Node, string? Write, bool IsAnswered);
 
 /// <summary>Something that the first screen proposes to do.</summary>
-public enum StartStep
+internal enum StartStep
 {
     /// <summary>Time is stopped.</summary>
     Resume,

@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// Tells on the first screen what happens in a group, and proposes what to try next: an election, a write, a split network. It follows the
 /// group, whatever its options and whatever users do to it.
 /// </summary>
-public sealed class StartStory
+internal sealed class StartStory
 {
     private readonly HashSet<StartChapter> _done = [];
     private StartGroup? _before;

@@ -4,7 +4,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// The world in which the first screen explains Raft: five nodes in plain Raft, as the main part of the paper has it, in a time that is slow
 /// enough to follow.
 /// </summary>
-public static class StartWorld
+internal static class StartWorld
 {
     /// <summary>A heartbeat comes every two and a half seconds, and an election timer takes 7 to 15.</summary>
     public const double Speed = 0.02;

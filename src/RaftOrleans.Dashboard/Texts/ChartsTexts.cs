@@ -1,6 +1,6 @@
 namespace RaftOrleans.Web.Dashboard;
 
-public static class ChartsTexts
+internal static class ChartsTexts
 {
     public const string Title = "Charts";
     public const string Axis = "seconds before now";

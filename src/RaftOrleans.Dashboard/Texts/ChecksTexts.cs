@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the lights that say which properties hold.</summary>
-public static class ChecksTexts
+internal static class ChecksTexts
 {
     public const string Title = "Checks";
     public const string Strip = "Safety of the group";
@@ -40,7 +40,7 @@ public static class ChecksTexts
 }
 
 /// <summary>Words of the timeline and of the built-in load.</summary>
-public static class TimelineTexts
+internal static class TimelineTexts
 {
     public const string Title = "Timeline of clients";
     public const string Window = "Time shown";

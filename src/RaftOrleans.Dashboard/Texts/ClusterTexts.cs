@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page of the cluster: the ring of nodes.</summary>
-public static class ClusterTexts
+internal static class ClusterTexts
 {
     public const string Title = "Cluster";
     public const string DropApart = "Drop it here to cut it off from the others";

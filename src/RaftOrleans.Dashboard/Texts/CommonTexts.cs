@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Texts of the frame around all pages. This folder holds every text that users read, one file for each panel.</summary>
-public static class CommonTexts
+internal static class CommonTexts
 {
     public const string Title = "Raft Cluster Dashboard";
     public const string Brand = "Raft";
@@ -65,7 +65,7 @@ public static class CommonTexts
     internal static string WatchScenario(string run) => $"Watch the scenario {run}";
 }
 
-public static partial class Words
+internal static partial class Words
 {
     private const int ShortChars = 60;
     private const int TooltipChars = 1_000;

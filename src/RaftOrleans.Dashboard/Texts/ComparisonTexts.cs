@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page that compares two runs.</summary>
-public static class ComparisonTexts
+internal static class ComparisonTexts
 {
     public const string Title = "Compare";
     public const string Heading = "Two runs side by side";

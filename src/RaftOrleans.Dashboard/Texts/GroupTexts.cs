@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page where users create and delete groups, and change their options.</summary>
-public static partial class GroupTexts
+internal static partial class GroupTexts
 {
     public const string Title = "Groups";
     public const string Group = "Group";

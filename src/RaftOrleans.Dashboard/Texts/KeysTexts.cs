@@ -1,6 +1,6 @@
 namespace RaftOrleans.Web.Dashboard;
 
-public static class KeysTexts
+internal static class KeysTexts
 {
     public const string Title = "Data";
     public const string Operations = "Read and write";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words that lead through a run.</summary>
-public static class LessonTexts
+internal static class LessonTexts
 {
     public const string Title = "Step by step";
     public const string Next = "Next";

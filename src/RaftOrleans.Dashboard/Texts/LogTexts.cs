@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page that shows the logs.</summary>
-public static class LogTexts
+internal static class LogTexts
 {
     private const int LongestWord = 6;
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the buttons that save pictures.</summary>
-public static class PictureTexts
+internal static class PictureTexts
 {
     public const string Save = "Save as SVG";
     public const string SaveAnimation = "Save as animation";

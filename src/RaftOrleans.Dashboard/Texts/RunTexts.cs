@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words about runs that are opened from an address.</summary>
-public static class RunTexts
+internal static class RunTexts
 {
     public const string NoRun = "the address holds no complete run, so part of the link may be missing";
     public const string NotKept = "this run was too long for a link, and it is no longer kept";
@@ -47,7 +47,7 @@ public static class RunTexts
 }
 
 /// <summary>Words about files that were made on pages.</summary>
-public static class FileTexts
+internal static class FileTexts
 {
     public const string Gone = "this file is not kept any more, because no open page offers it; create it again on its page";
 }

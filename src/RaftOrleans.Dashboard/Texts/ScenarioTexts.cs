@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page with the scenarios.</summary>
-public static class ScenarioTexts
+internal static class ScenarioTexts
 {
     public const string Title = "Scenarios";
     public const string Search = "Search";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page that searches for runs which violate a property.</summary>
-public static class SearchTexts
+internal static class SearchTexts
 {
     public const string Title = "Search";
     public const string Rules = "Known bugs of Raft implementations";

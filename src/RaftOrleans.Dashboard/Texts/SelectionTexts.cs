@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the panel with the selection and its actions.</summary>
-public static class SelectionTexts
+internal static class SelectionTexts
 {
     public const string Title = "Selected";
     public const string Nothing =

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page that shows messages over time.</summary>
-public static class SpaceTimeTexts
+internal static class SpaceTimeTexts
 {
     public const string Title = "Messages";
     public const string Picture = "Messages between the nodes over time";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the first screen. Each sentence is read at once, in large type, by users who have never heard of Raft.</summary>
-public static class StartTexts
+internal static class StartTexts
 {
     public const string Title = "Start";
     public const string Purpose = "Raft keeps the same log on several servers, so that a service survives when some of them fail.";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the strip that controls time.</summary>
-public static class TimeTexts
+internal static class TimeTexts
 {
     public const string Title = "Time";
     public const string Pause = "Stop time";

@@ -38,7 +38,7 @@ public sealed class GroupActivity
 
     public bool IsRunning => _isRunning;
 
-    internal ClientSessions Sessions => _life.Sessions;
+    internal PageSessions Sessions => _life.Sessions;
 
     /// <summary>Keeps it working. A panel that shows it calls this on every change.</summary>
     public void Want(bool withStates = false)
@@ -148,7 +148,7 @@ public sealed class GroupActivity
 
         public LiveClients Clients { get; } = new(lab, group);
 
-        public ClientSessions Sessions { get; } = new();
+        public PageSessions Sessions { get; } = new();
 
         public ActivityReport Report { get; set; } = new();
     }

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Leaders and faults in the past of a group, as its samples show them.</summary>
-public sealed record GroupPast(IReadOnlyList<Reign> Reigns, IReadOnlyList<FaultBand> Faults)
+internal sealed record GroupPast(IReadOnlyList<Reign> Reigns, IReadOnlyList<FaultBand> Faults)
 {
     public NodeNames Names { get; init; }
 

@@ -4,7 +4,7 @@ using System.Numerics;
 namespace RaftOrleans.Lab;
 
 /// <summary>Measures committed writes per second from within the host, beside the price of a bare call, by the wall clock.</summary>
-public static class LabBenchmark
+internal static class LabBenchmark
 {
     public const int MaxCallers = 10_000;
 
@@ -150,7 +150,7 @@ public static class LabBenchmark
 /// <param name="P99">99 of 100 took no longer.</param>
 /// <param name="Failed">Writes that were not acknowledged.</param>
 /// <param name="BareCallsPerSecond">Calls per second that do nothing, with as many callers, in the same run; null in a world without calls.</param>
-public sealed record BenchmarkRow(
+internal sealed record BenchmarkRow(
     int Callers,
     long Writes,
     double WritesPerSecond,

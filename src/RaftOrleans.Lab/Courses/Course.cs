@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The tests of a course on distributed systems, to be run against the node of this laboratory.</summary>
-public sealed record Course(string Name, string Title, IReadOnlyList<CourseTest> Tests)
+internal sealed record Course(string Name, string Title, IReadOnlyList<CourseTest> Tests)
 {
     public static IReadOnlyList<Course> All { get; } = [CourseCatalog.Raft];
 
@@ -82,7 +82,7 @@ public sealed record CourseTestResult
 /// <summary>Which tests of a course notice that a rule is broken.</summary>
 /// <param name="Caught">The tests that failed by an assertion of the course, with how many of their runs, in the order of the course.</param>
 /// <param name="SeenOnlyByWorld">Runs in which no assertion of the course failed, but a check of the world after some step.</param>
-public sealed record CourseMatrixRow(BrokenRule Rule, IReadOnlyList<(CourseTest Test, int Runs)> Caught, int SeenOnlyByWorld)
+internal sealed record CourseMatrixRow(BrokenRule Rule, IReadOnlyList<(CourseTest Test, int Runs)> Caught, int SeenOnlyByWorld)
 {
     /// <param name="options">The tests and the number of seeds; its broken rule is ignored.</param>
     /// <param name="cancellation">Ends it after the runs under way, with <see cref="OperationCanceledException"/>.</param>

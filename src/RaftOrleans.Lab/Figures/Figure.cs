@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A repeatable experiment: the measured values, the conditions, and published values.</summary>
-public sealed record Figure
+internal sealed record Figure
 {
     public required string Name { get; init; }
 
@@ -27,7 +27,7 @@ public sealed record Figure
 }
 
 /// <summary>A row of a figure: one set of conditions, tried many times.</summary>
-public sealed record FigureRow
+internal sealed record FigureRow
 {
     public required string Label { get; init; }
 
@@ -55,7 +55,7 @@ public sealed record FigureRow
     public double? Swept { get; init; }
 }
 
-public sealed record FigureOptions
+internal sealed record FigureOptions
 {
     public const int MaxTrials = 10_000_000;
 
@@ -70,7 +70,7 @@ public sealed record FigureOptions
 }
 
 /// <param name="EventHash">Stands for everything that happened in all trials: the same for the same seed, whatever ran at once.</param>
-public sealed record FigureResult(
+internal sealed record FigureResult(
     Figure Figure, long Seed, IReadOnlyList<FigureRowResult> Rows, ulong EventHash, long Deliveries, TimeSpan Elapsed)
 {
     /// <summary>Whether all published and computed values are within their tolerances.</summary>
@@ -78,7 +78,7 @@ public sealed record FigureResult(
 }
 
 /// <param name="Unended">Trials in which what was awaited has not happened in time.</param>
-public sealed record FigureRowResult(
+internal sealed record FigureRowResult(
     FigureRow Row,
     int Trials,
     int Unended,
@@ -96,13 +96,13 @@ public sealed record FigureRowResult(
 /// <param name="Computed">The value by a closed form, or null.</param>
 /// <param name="Tolerance">The range in which the published or else the computed value must lie; null if there is neither.</param>
 /// <param name="IsWithin">Whether it does; true where there is neither.</param>
-public sealed record FigureValue(
+internal sealed record FigureValue(
     Statistic Statistic, double Measured, ValueRange Confidence, double? Published, double? Computed, ValueRange? Tolerance, bool IsWithin);
 
-public sealed record FigureProgress(string Row, long Done, long Trials);
+internal sealed record FigureProgress(string Row, long Done, long Trials);
 
 /// <param name="Value">The measured value in the unit of its row; for a trial that did not end, how long it was watched.</param>
 /// <param name="IsEnded">Whether what was awaited has happened.</param>
 /// <param name="IsFirstRound">Whether it has happened in the first round of elections.</param>
 /// <param name="EventHash">Stands for everything that happened in the trial.</param>
-public readonly record struct TrialOutcome(double Value, bool IsEnded, bool IsFirstRound, ulong EventHash, long Deliveries);
+internal readonly record struct TrialOutcome(double Value, bool IsEnded, bool IsFirstRound, ulong EventHash, long Deliveries);

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace RaftOrleans.Lab;
 
 /// <summary>Makes figures. Each trial is a world with a seed made of figure, row and number.</summary>
-public sealed class FigureRun
+internal sealed class FigureRun
 {
     /// <summary>How sure the confidence intervals of measured values are.</summary>
     public const double Confidence = .95;

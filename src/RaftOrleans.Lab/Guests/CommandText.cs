@@ -7,7 +7,7 @@ namespace RaftOrleans.Lab;
 /// <c>C:\temp\new</c> stays as it is. A word that begins like a JSON object or array goes to its closing bracket with its quotes kept, so
 /// that <c>set x {"a": 1}</c> needs no quotes.
 /// </summary>
-public static class CommandText
+internal static class CommandText
 {
     /// <summary>The words of a line.</summary>
     /// <exception cref="FormatException">A quote or bracket is not closed.</exception>

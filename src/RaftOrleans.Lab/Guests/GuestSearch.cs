@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// <summary>Searches seeds for a run that breaks a program of the user, as <see cref="SwarmSearch"/> does for the nodes of this project.</summary>
 /// <param name="pool">The program.</param>
 [UnsupportedOSPlatform("browser")]
-public sealed class GuestSearch(NodePool pool)
+internal sealed class GuestSearch(NodePool pool)
 {
     /// <summary>How much later than its programs this process may learn of an interrupt.</summary>
     private static readonly TimeSpan InterruptTime = TimeSpan.FromMilliseconds(500);
@@ -118,4 +118,4 @@ public sealed class GuestSearch(NodePool pool)
 /// <summary>A run of a user's program, with the evidence for debugging it.</summary>
 /// <param name="Difference">The first answer that differed when the run was repeated, or null.</param>
 /// <param name="StandardError">What the nodes wrote during <paramref name="Run"/>.</param>
-public sealed record GuestExplanation(FailingRun Run, GuestDifference? Difference, StandardErrorLog StandardError);
+internal sealed record GuestExplanation(FailingRun Run, GuestDifference? Difference, StandardErrorLog StandardError);

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// candidate whose log is less up to date (paper, section 5.4.1). Those without the entry must be behind the entry itself, because longer
 /// logs may still be cut back to it (section 5.4.2, figure 8).
 /// </remarks>
-public static class CommittedOnDisk
+internal static class CommittedOnDisk
 {
     /// <summary>Finds the last committed entry of each node's log.</summary>
     /// <param name="first">The membership that the group began with, or null if unknown.</param>

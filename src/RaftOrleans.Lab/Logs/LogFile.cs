@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 /// A node's log as files: <c>n1.txt</c> has a line <c>index, term, command</c> for each committed entry, <c>n1.json</c> has term, vote, log
 /// and state machine.
 /// </summary>
-public sealed record LogFile
+internal sealed record LogFile
 {
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -85,7 +85,7 @@ public sealed record LogFile
 /// <param name="Timestamp">When the leader appended the entry, in seconds of the log's time, where that is known.</param>
 /// <param name="Kind">Its kind as the REST API names it, if known.</param>
 /// <param name="Committed">Whether it is known to be committed; null if unknown.</param>
-public sealed record LogFileEntry(long Index, long Term, string Command, double? Timestamp, string? Kind, bool? Committed)
+internal sealed record LogFileEntry(long Index, long Term, string Command, double? Timestamp, string? Kind, bool? Committed)
 {
     public static LogFileEntry From(LogLine line) =>
         new LogFileEntry(line.Index, line.Term, line.Command, line.Timestamp.TotalSeconds, WordOf(line.Kind), line.Committed);

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// <param name="From">When it begins, after the start of the clients.</param>
 /// <param name="Until">When it ends.</param>
 /// <param name="Words">What happens, for people.</param>
-public sealed record MaelstromFault(FaultKinds Kind, TimeSpan From, TimeSpan Until, string Words)
+internal sealed record MaelstromFault(FaultKinds Kind, TimeSpan From, TimeSpan Until, string Words)
 {
     /// <summary>The processes that crash or freeze.</summary>
     internal IReadOnlyList<NodeId> Nodes { get; init; } = [];
@@ -25,7 +25,7 @@ public sealed record MaelstromFault(FaultKinds Kind, TimeSpan From, TimeSpan Unt
 internal sealed record PlannedMaelstromFault(FaultKinds Kind, TimeSpan From, TimeSpan Until, ulong Seed);
 
 /// <summary>Draws the faults of a run from its seed.</summary>
-public static class MaelstromFaults
+internal static class MaelstromFaults
 {
     /// <summary>How many of the crashes hit all nodes at once. Only these show what a node has not stored.</summary>
     private const double ShareOfBlackouts = 0.35;

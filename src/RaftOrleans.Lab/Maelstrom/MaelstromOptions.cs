@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A run of nodes that speak Maelstrom's protocol.</summary>
-public sealed record MaelstromOptions
+internal sealed record MaelstromOptions
 {
     /// <summary>Most nodes; each is a process.</summary>
     public const int MaxNodes = 25;

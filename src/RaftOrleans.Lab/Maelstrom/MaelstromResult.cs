@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>How a run of nodes that speak Maelstrom's protocol has ended.</summary>
-public sealed record MaelstromResult
+internal sealed record MaelstromResult
 {
     /// <summary>What ended the run early, or why clients were not served at its end; null if neither happened.</summary>
     public MaelstromFailure? Failure { get; init; }
@@ -61,9 +61,9 @@ public sealed record MaelstromResult
 /// <param name="Words">What happened, such as <c>n2 ended with exit code 1</c>.</param>
 /// <param name="Time">When, after the start of the clients; null if they had not begun.</param>
 /// <param name="Nodes">The nodes that can explain it.</param>
-public sealed record MaelstromFailure(string Words, TimeSpan? Time, IReadOnlyList<MaelstromNodeEvidence> Nodes);
+internal sealed record MaelstromFailure(string Words, TimeSpan? Time, IReadOnlyList<MaelstromNodeEvidence> Nodes);
 
 /// <summary>What is known of a node at the end.</summary>
 /// <param name="Messages">The last messages that it has sent or received, oldest first.</param>
 /// <param name="Errors">Its last lines on standard error, oldest first.</param>
-public sealed record MaelstromNodeEvidence(string Name, IReadOnlyList<string> Messages, IReadOnlyList<string> Errors);
+internal sealed record MaelstromNodeEvidence(string Name, IReadOnlyList<string> Messages, IReadOnlyList<string> Errors);

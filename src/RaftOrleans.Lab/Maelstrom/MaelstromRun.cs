@@ -16,7 +16,7 @@ namespace RaftOrleans.Lab;
 /// </para>
 /// </remarks>
 [UnsupportedOSPlatform("browser")]
-public sealed class MaelstromRun
+internal sealed class MaelstromRun
 {
     private static readonly TimeSpan ProgressTime = TimeSpan.FromMilliseconds(200);
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>What each property promises, in one sentence for people.</summary>
-public static class SafetyPromises
+internal static class SafetyPromises
 {
     public static string Of(SafetyProperty property) => property switch
     {

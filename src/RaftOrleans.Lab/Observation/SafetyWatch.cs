@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 /// Without enough evidence the answer is <see cref="CheckState.Unsure"/>.
 /// </summary>
 /// <remarks>Used by one caller at a time. It remembers a bounded part of the past.</remarks>
-public sealed class SafetyWatch(ILabGroup group)
+internal sealed class SafetyWatch(ILabGroup group)
 {
     private const int EventsPerLook = 5_000;
     private const int LinesPerLook = 1_000;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace RaftOrleans.Lab;
 
 /// <summary>The scenarios in a directory, found by name or number.</summary>
-public sealed class ScenarioLibrary(string directory)
+internal sealed class ScenarioLibrary(string directory)
 {
     private const string Extension = ".yaml";
 

@@ -40,7 +40,7 @@ internal static class PaperVariables
             Change(VotedFor),
             new(node.Group, after.Id, Log, NodeId.None, EndOf(node.Before), EndOf(node.After))
             {
-                FirstWritten = NodeView.Of(node.Before).FirstDifference(NodeView.Of(node.After)),
+                FirstWritten = TracedNode.Of(node.Before).FirstDifference(TracedNode.Of(node.After)),
             },
             Change(CommitIndex),
             Change(LastApplied),

@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 /// After <see cref="IWorldStepping.RewindAsync"/> later events are kept apart: they happen again unless the user does something else.
 /// </remarks>
 /// <param name="limit">The maximum number of past events.</param>
-public sealed class GroupStory(int limit = GroupStory.Limit)
+internal sealed class GroupStory(int limit = GroupStory.Limit)
 {
     public const int Limit = 300;
 

@@ -10,7 +10,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="Headline">For an election, its result, or its first step before there is one.</param>
 /// <param name="Steps">All steps of an election, oldest first; the headline alone for any other line.</param>
 /// <param name="IsOver">False for an election that still goes on.</param>
-public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps, bool IsOver)
+internal sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps, bool IsOver)
 {
     private static readonly HashSet<string> ElectionSteps =
     [

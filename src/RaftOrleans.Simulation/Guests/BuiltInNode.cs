@@ -7,7 +7,7 @@ namespace RaftOrleans.Simulation;
 /// The node of this project as a node of the user. It shows how a node in C# is handed to the simulated world, and lets tests compare both ways.
 /// </summary>
 /// <remarks>Its disk is synchronous, so it waits for no write: what it sends leaves only when the disk has what it stored.</remarks>
-public sealed class BuiltInNode : IGuestNode
+internal sealed class BuiltInNode : IGuestNode
 {
     private readonly NodeOutput _output = new();
     private readonly List<GuestSend> _sent = [];

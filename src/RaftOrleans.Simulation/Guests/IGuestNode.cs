@@ -36,21 +36,21 @@ public abstract record GuestInput([property: JsonPropertyOrder(-1)] double Now)
 /// <param name="Nodes">The names of all nodes.</param>
 /// <param name="Seed">For its random numbers. It differs with every start.</param>
 /// <param name="Disk">What it stored last (<see cref="GuestOutput.Persist"/>); null for an empty disk.</param>
-public sealed record GuestStart(double Now, string Id, IReadOnlyList<string> Nodes, long Seed, JsonElement? Disk) : GuestInput(Now);
+internal sealed record GuestStart(double Now, string Id, IReadOnlyList<string> Nodes, long Seed, JsonElement? Disk) : GuestInput(Now);
 
 /// <summary>The time has come that <see cref="GuestOutput.Wake"/> named.</summary>
-public sealed record GuestTimer(double Now) : GuestInput(Now);
+internal sealed record GuestTimer(double Now) : GuestInput(Now);
 
 /// <summary>A message of another node has arrived.</summary>
 /// <param name="From">The name of its sender.</param>
-public sealed record GuestReceived(double Now, string From, JsonElement Body) : GuestInput(Now);
+internal sealed record GuestReceived(double Now, string From, JsonElement Body) : GuestInput(Now);
 
 /// <summary>A client asks for something. The node may answer at any time, or never.</summary>
 /// <param name="Id">The number for the answer.</param>
 /// <param name="Op"><c>read</c>, <c>write</c>, <c>cas</c>, <c>delete</c> or <c>append</c>.</param>
 /// <param name="Value">What to write, or to append to an array.</param>
 /// <param name="From">For <c>cas</c>: the value that the key must have; null where it must not exist.</param>
-public sealed record GuestRequest(double Now, long Id, string Op, string Key, JsonElement? Value = null, JsonElement? From = null) : GuestInput(Now);
+internal sealed record GuestRequest(double Now, long Id, string Op, string Key, JsonElement? Value = null, JsonElement? From = null) : GuestInput(Now);
 
 /// <summary>What a node does after an input, and what it tells of itself. Whatever it leaves out stays as it was.</summary>
 public sealed record GuestOutput

@@ -130,4 +130,4 @@ internal sealed class GuestRecorder(bool keepsInputs = false)
 /// <param name="Input">The input, as JSON.</param>
 /// <param name="First">The first answer, as JSON.</param>
 /// <param name="Second">The other one.</param>
-public sealed record GuestDifference(NodeId Node, string Input, string First, string Second);
+internal sealed record GuestDifference(NodeId Node, string Input, string First, string Second);

@@ -221,7 +221,7 @@ public sealed record RunRecording
 }
 
 /// <summary>A world that records its commands, so that its run can be repeated.</summary>
-public interface IRecordedWorld
+internal interface IRecordedWorld
 {
     /// <summary>Seed and commands so far: the whole run.</summary>
     /// <exception cref="LabException">More was done than is recorded.</exception>
@@ -233,7 +233,7 @@ public interface IRecordedWorld
 }
 
 /// <summary>Gives the recording of a lab, if its world is an <see cref="IRecordedWorld"/>.</summary>
-public static class WorldRecordings
+internal static class WorldRecordings
 {
     /// <inheritdoc cref="IRecordedWorld.GetRecordingAsync"/>
     public static Task<RunRecording> GetRecordingAsync(this IWorldStepping stepping, CancellationToken cancellation = default) =>

@@ -184,7 +184,7 @@ public sealed record RecordedSearchRun(FailingRun Run, SearchResult Result, IRea
 }
 
 /// <summary>The smallest run that shows each known bug, as the table of kills has it. They lie beside the program.</summary>
-public static class KnownRuns
+internal static class KnownRuns
 {
     /// <summary>The run of a broken rule.</summary>
     /// <returns>The run; null where the program was shipped without it, or its file is none of a run.</returns>

@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 /// several master seeds counts.
 /// </summary>
 /// <remarks>A run kills a rule if its first violation is one that the rule is known to cause (<see cref="BrokenRule.Oracles"/>).</remarks>
-public static class KillTable
+internal static class KillTable
 {
     /// <summary>Makes the row of a rule.</summary>
     /// <param name="progress">Told after each run of the search: the master seed, and the runs so far.</param>
@@ -51,7 +51,7 @@ public static class KillTable
 }
 
 /// <summary>How the table of kills is made.</summary>
-public sealed record KillTableOptions
+internal sealed record KillTableOptions
 {
     /// <summary>Seeds between the first of one master seed and the first of the next.</summary>
     public const long SeedsApart = 10_000_000;
@@ -77,12 +77,12 @@ public sealed record KillTableOptions
 /// <param name="Master">The master seed.</param>
 /// <param name="Runs">Runs until the first that violated what the rule can violate, that one included; null where none did.</param>
 /// <param name="Run">The run before it was shrunk; null if none failed.</param>
-public sealed record Kill(int Master, long? Runs, FailingRun? Run);
+internal sealed record Kill(int Master, long? Runs, FailingRun? Run);
 
 /// <summary>How the search has found a broken rule from several master seeds.</summary>
 /// <param name="Kills">One for each master seed.</param>
 /// <param name="Smallest">The smallest run that was made of the first kills; null where there is none.</param>
-public sealed record KillRow(BrokenRule Rule, IReadOnlyList<Kill> Kills, FailingRun? Smallest)
+internal sealed record KillRow(BrokenRule Rule, IReadOnlyList<Kill> Kills, FailingRun? Smallest)
 {
     /// <summary>Whether every master seed has found it.</summary>
     public bool IsFound => Kills.All(kill => kill.Runs is not null);
@@ -93,7 +93,7 @@ public sealed record KillRow(BrokenRule Rule, IReadOnlyList<Kill> Kills, Failing
 }
 
 /// <summary>The table of kills as a page of the documentation.</summary>
-public static class KillTableDocument
+internal static class KillTableDocument
 {
     /// <summary>The page's name.</summary>
     public const string Name = "broken-rules.md";

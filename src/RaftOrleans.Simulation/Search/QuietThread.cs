@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>Runs long computations inside a host on threads of their own with low priority, so that short work comes first.</summary>
 /// <remarks>On a busy machine they almost stand still.</remarks>
-public static class QuietThread
+internal static class QuietThread
 {
     private const int Niceness = 15;
 

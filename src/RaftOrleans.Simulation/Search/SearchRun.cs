@@ -3,7 +3,7 @@ namespace RaftOrleans.Simulation;
 /// <summary>
 /// One run of the search: safety must hold under faults, the healed group must recover, the history must be linearizable.
 /// </summary>
-public static class SearchRun
+internal static class SearchRun
 {
     /// <summary>Elections that may fail, one after the other, before a healed group counts as dead.</summary>
     private const int PatienceInElections = 200;
@@ -259,7 +259,7 @@ public static class SearchRun
 }
 
 /// <summary>Callbacks that observe a run of the search and do not change it.</summary>
-public sealed record SearchObserver
+internal sealed record SearchObserver
 {
     /// <summary>Called with the group before its nodes start, or null.</summary>
     public Action<SimulatedGroup>? AtBegin { get; init; }

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>The world of a run of the search at its beginning: the group has started, clients and faults are on their way.</summary>
-public sealed class SearchWorld
+internal sealed class SearchWorld
 {
     private SearchWorld(World world, SimulatedGroup group, SearchPlan plan, Workload workload)
     {

@@ -2,7 +2,7 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>Shrinks a failing run while the same property fails (delta debugging; Zeller and Hildebrandt, 2002).</summary>
 /// <remarks>With a broken rule the run shrinks only while the real node passes it: a group of one with a stuck disk always fails.</remarks>
-public sealed class Shrinker
+internal sealed class Shrinker
 {
     private readonly BrokenRule? _broken;
     private readonly int _maxRuns;

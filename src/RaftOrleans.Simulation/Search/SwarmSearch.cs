@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// Runs seeds on several cores until a property is violated, or runs or time are used up. Each run is a world on one thread, so the number
 /// of cores changes no run.
 /// </summary>
-public sealed class SwarmSearch
+internal sealed class SwarmSearch
 {
     private readonly SwarmSearchOptions _options;
     private readonly Func<long, SearchResult?> _execute;
@@ -144,7 +144,7 @@ public sealed class SwarmSearch
 }
 
 /// <summary>The runs of a search, and when it ends.</summary>
-public sealed record SwarmSearchOptions
+internal sealed record SwarmSearchOptions
 {
     /// <summary>Most runs of a search.</summary>
     public const long MaxRuns = 1_000_000_000;
@@ -259,7 +259,7 @@ public sealed record SwarmSearchOptions
 /// <param name="Simulated">Virtual time of all runs together.</param>
 /// <param name="Deliveries">Messages that arrived in all runs together.</param>
 /// <param name="Elapsed">Real time since the search began.</param>
-public sealed record SwarmProgress(long Runs, long Failures, TimeSpan Simulated, long Deliveries, TimeSpan Elapsed);
+internal sealed record SwarmProgress(long Runs, long Failures, TimeSpan Simulated, long Deliveries, TimeSpan Elapsed);
 
 /// <summary>The result of a search.</summary>
 /// <param name="FirstSeed">The first seed that was tried.</param>
@@ -269,7 +269,7 @@ public sealed record SwarmProgress(long Runs, long Failures, TimeSpan Simulated,
 /// <param name="Committed">Entries that were committed in all runs together.</param>
 /// <param name="Totals">Runs, virtual and real time.</param>
 /// <param name="EventHash">Stands for everything that happened in all runs: the same for the same seeds, whatever ran at once.</param>
-public sealed record SwarmReport(
+internal sealed record SwarmReport(
     long FirstSeed,
     long NextSeed,
     IReadOnlyList<SearchResult> Failures,

@@ -6,7 +6,7 @@ namespace RaftOrleans.Storage;
 /// Small documents in a write-ahead log, as durable as the disks of nodes beside them. Each is a stream with one entry that is replaced as
 /// a whole. A name has 1 to 254 bytes of UTF-8.
 /// </summary>
-public sealed class LogDocuments(WriteAheadLog log) : IDocuments
+internal sealed class LogDocuments(WriteAheadLog log) : IDocuments
 {
     /// <summary>The first character of a document's stream. No group has such a name.</summary>
     private const char Mark = ':';
@@ -84,7 +84,7 @@ public sealed class LogDocuments(WriteAheadLog log) : IDocuments
 }
 
 /// <summary>Small documents by name. Each is written as a whole, and only over the version that the writer has read.</summary>
-public interface IDocuments
+internal interface IDocuments
 {
     /// <summary>Reads a document. A missing one has version 0.</summary>
     Task<DocumentVersion> ReadAsync(string name);
@@ -104,4 +104,4 @@ public interface IDocuments
 /// <summary>A document as it was read.</summary>
 /// <param name="Version">The version. No other content ever has the same one; 0 if the document does not exist.</param>
 /// <param name="Bytes">The content.</param>
-public readonly record struct DocumentVersion(long Version, ReadOnlyMemory<byte> Bytes);
+internal readonly record struct DocumentVersion(long Version, ReadOnlyMemory<byte> Bytes);

@@ -10,7 +10,7 @@ namespace RaftOrleans.Storage;
 /// one.
 /// </remarks>
 /// <param name="path">The directory; the first write creates it.</param>
-public sealed class SharedDocuments(string path) : IDocuments
+internal sealed class SharedDocuments(string path) : IDocuments
 {
     /// <summary>The file that a writer holds open while it replaces a document.</summary>
     public const string LockName = "lock";

@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 namespace RaftOrleans.Storage;
 
 /// <summary>The files of a directory that one process owns at a time.</summary>
-public sealed class DirectoryFiles : IStorageFiles
+internal sealed class DirectoryFiles : IStorageFiles
 {
     /// <summary>The file that the owning process holds open.</summary>
     public const string LockName = "raft.lock";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Storage;
 
 /// <summary>Verifies a write-ahead log without changing anything, even while another process writes to it.</summary>
-public sealed class LogInspection
+internal sealed class LogInspection
 {
     private const int MaxTries = 20;
 
@@ -138,7 +138,7 @@ public sealed class LogInspection
 /// <param name="Owner">The node's <see cref="NodeId.Incarnation"/>.</param>
 /// <param name="State">The content; null if it is damaged.</param>
 /// <param name="Damage">What is damaged, or null.</param>
-public sealed record StoredNode(string Name, int Owner, PersistentState? State, string? Damage)
+internal sealed record StoredNode(string Name, int Owner, PersistentState? State, string? Damage)
 {
     internal long Life { get; init; }
 }

@@ -11,7 +11,7 @@ namespace RaftOrleans.Verification;
 /// number, and long integers are not rounded), strings without their escapes, objects without the order of their members. The form is that
 /// of RFC 8785, except that numbers are not limited to 64-bit floats.
 /// </remarks>
-public static class CanonicalJson
+internal static class CanonicalJson
 {
     /// <summary>Longest integer that is written without an exponent, in digits.</summary>
     private const int MaxPlainDigits = 21;

@@ -13,7 +13,7 @@ namespace RaftOrleans.Verification;
 /// one (both have <c>out: null</c>). In a file without it the two count as the same, see <see cref="OperationHistory.NullIsAbsent"/>. A cas
 /// without <c>from</c> expects the key to be absent.
 /// </remarks>
-public static class HistoryReader
+internal static class HistoryReader
 {
     /// <summary>Most bytes of one line, or of one element of an array: 64 MiB.</summary>
     public const int MaxOperationBytes = 64 * 1024 * 1024;
@@ -265,7 +265,7 @@ public sealed class HistoryFormatException(HistoryFormat format, long number, st
 
 /// <summary>Writes histories that <see cref="HistoryReader"/> reads back unchanged.</summary>
 /// <remarks>A history without an answered read comes back with <see cref="OperationHistory.NullIsAbsent"/> set.</remarks>
-public static class HistoryWriter
+internal static class HistoryWriter
 {
     private const int FlushBytes = 64 * 1024;
 

@@ -9,7 +9,7 @@ namespace RaftOrleans.Verification;
 /// still match if each new entry equals every entry of the same index and term and follows an entry of the same term. A leader that holds
 /// the last committed entry holds all before it, because its log matches.
 /// </remarks>
-public sealed partial class GroupInvariants(IDurableLogs disks)
+internal sealed partial class GroupInvariants(IDurableLogs disks)
 {
     private readonly Dictionary<NodeId, NodeMemory> _memories = [];
     private readonly Dictionary<long, NodeId> _leaders = [];

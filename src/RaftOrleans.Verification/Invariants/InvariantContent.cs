@@ -4,7 +4,7 @@ namespace RaftOrleans.Verification;
 /// What the invariants remember, as something that can be copied and compared. The exhaustive search needs both: it continues one past in
 /// many ways, and two states are equal only if the same steps would violate a property in both.
 /// </content>
-public sealed partial class GroupInvariants
+internal sealed partial class GroupInvariants
 {
     /// <summary>Copies what is known of the group as a whole, without its nodes and violations.</summary>
     internal GroupInvariants CopyOfGroup(IDurableLogs otherDisks)

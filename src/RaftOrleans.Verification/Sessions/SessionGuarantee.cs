@@ -6,7 +6,7 @@ namespace RaftOrleans.Verification;
 /// What a client may rely on within its own session, which is less than linearizability (Terry and others, 1994), and that nothing is done
 /// twice (Raft dissertation, section 6.3). A session is everything that one client asks one key.
 /// </summary>
-public enum SessionGuarantee
+internal enum SessionGuarantee
 {
     /// <summary>A read sees the earlier writes of the same client, or something later.</summary>
     ReadYourWrites,
@@ -27,14 +27,14 @@ public enum SessionGuarantee
 /// <summary>The result for one guarantee.</summary>
 /// <param name="Judged">The number of judged cases (pairs of operations, or observed values), at least up to the first violation.</param>
 /// <param name="Violation">The first violation, or null.</param>
-public sealed record GuaranteeResult(SessionGuarantee Guarantee, long Judged, GuaranteeViolation? Violation)
+internal sealed record GuaranteeResult(SessionGuarantee Guarantee, long Judged, GuaranteeViolation? Violation)
 {
     /// <summary>False if there is a violation. True is no proof, because only certain cases count as violations.</summary>
     public bool Holds => Violation is null;
 }
 
 /// <summary>Operations that contradict a guarantee, in the order of the story, with the reason in a sentence.</summary>
-public sealed record GuaranteeViolation(IReadOnlyList<Operation> Operations, string Why)
+internal sealed record GuaranteeViolation(IReadOnlyList<Operation> Operations, string Why)
 {
     /// <summary>The violation in a few lines, for people.</summary>
     public override string ToString()
@@ -78,7 +78,7 @@ internal sealed class GuaranteeTally
 /// values few: see <see cref="GuaranteeResult.Judged"/>.</para>
 /// <para>The cost is that of sorting the operations, and for lists that of reading them.</para>
 /// </remarks>
-public static class GuaranteeChecker
+internal static class GuaranteeChecker
 {
     /// <summary>Judges all guarantees, in the order of <see cref="SessionGuarantee"/>.</summary>
     public static IReadOnlyList<GuaranteeResult> Check(OperationHistory history)

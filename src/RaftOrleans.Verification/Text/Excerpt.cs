@@ -1,7 +1,7 @@
 namespace RaftOrleans.Verification;
 
 /// <summary>Shortens text for messages and pictures.</summary>
-public static class Excerpt
+internal static class Excerpt
 {
     /// <summary>Returns the text, or its beginning and an ellipsis if it is longer than <paramref name="maxLength"/>.</summary>
     /// <remarks>It never cuts between the halves of a surrogate pair, because JSON and XML cannot hold one half.</remarks>

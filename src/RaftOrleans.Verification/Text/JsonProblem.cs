@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Verification;
 
 /// <summary>Describes errors in a JSON file for the person who edits it.</summary>
-public static partial class JsonProblem
+internal static partial class JsonProblem
 {
     /// <summary>Place and reason, such as <c>line 3, column 7: Seed is not a whole number</c>. The JSON text gives the column.</summary>
     public static string Describe(JsonException problem, string json)

@@ -10,7 +10,7 @@ namespace RaftOrleans.Verification;
 /// <see cref="JsonDocument"/> accepts invalid UTF-8 and unpaired surrogates. It throws an <see cref="InvalidOperationException"/> only
 /// when a caller uses the string, far from the code that can name the place.
 /// </remarks>
-public static class JsonUnicode
+internal static class JsonUnicode
 {
     /// <summary>The length of an escape such as <c>\u00e9</c>.</summary>
     private const int EscapeLength = 6;

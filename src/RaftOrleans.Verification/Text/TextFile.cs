@@ -6,7 +6,7 @@ namespace RaftOrleans.Verification;
 /// Reads text files in UTF-8, UTF-16 and UTF-32, with or without a byte order mark. Other encodings do not identify themselves. They are
 /// rejected at the first invalid byte and never read with replacement characters.
 /// </summary>
-public static class TextFile
+internal static class TextFile
 {
     private const int HeadBytes = 4;
 

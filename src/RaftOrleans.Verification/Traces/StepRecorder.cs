@@ -7,7 +7,7 @@ namespace RaftOrleans.Verification;
 /// traces have the same form. The sink gets the steps in order.
 /// </summary>
 /// <remarks>The object of a message identifies it within a process, so its number needs no extra field.</remarks>
-public sealed class StepRecorder(Action<TraceStep> sink)
+internal sealed class StepRecorder(Action<TraceStep> sink)
 {
     private readonly ConditionalWeakTable<Message, object> _ids = [];
     private readonly ConditionalWeakTable<RaftNode, Recorded> _recorded = [];
@@ -122,7 +122,7 @@ public sealed class StepRecorder(Action<TraceStep> sink)
 }
 
 /// <summary>The receivers of a group's steps: one trace, and any number of temporary followers. Any thread may use it.</summary>
-public sealed class StepSinks
+internal sealed class StepSinks
 {
     private readonly Lock _lock = new();
     private Action<TraceStep>? _trace;

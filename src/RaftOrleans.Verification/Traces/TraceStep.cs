@@ -171,7 +171,7 @@ public sealed record TraceMessage
 }
 
 /// <summary>The events of a trace. A node's other remarks have the names of <see cref="Consensus.TraceKind"/>.</summary>
-public static class TraceEvents
+internal static class TraceEvents
 {
     /// <summary>A process starts with an empty disk.</summary>
     public const string Start = "Start";

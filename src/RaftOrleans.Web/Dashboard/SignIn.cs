@@ -46,7 +46,7 @@ internal static class SignIn
 }
 
 /// <summary>Words of the page that asks for the access token.</summary>
-public static class SignInTexts
+internal static class SignInTexts
 {
     public const string Heading = "Access token required";
     public const string Explanation = "It is the setting Http:Token of the host. This browser remembers that you gave it, until you close it.";

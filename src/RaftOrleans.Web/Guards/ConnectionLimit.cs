@@ -9,7 +9,7 @@ namespace RaftOrleans.Web;
 /// closed would look like a broken server.
 /// </summary>
 /// <param name="most">Most connections that are served at a time.</param>
-public sealed class ConnectionLimit(int most)
+internal sealed class ConnectionLimit(int most)
 {
     private int _open;
 

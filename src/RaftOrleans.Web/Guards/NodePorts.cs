@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace RaftOrleans.Web;
 
-public static class NodePortListening
+internal static class NodePortListening
 {
     /// <summary>
     /// Makes a listener speak for one node: <c>/api/status</c> on it is <c>/api/groups/{group}/nodes/{node}/status</c> on the main port.

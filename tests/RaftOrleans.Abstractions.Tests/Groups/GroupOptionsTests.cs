@@ -16,7 +16,7 @@ public sealed class GroupOptionsTests
     [InlineData("MaxCommandBytes", "1048576", "1 to 16777216 bytes", OptionChange.Rising)]
     [InlineData("SnapshotEntries", "10000", "0 or more", OptionChange.Any)]
     [InlineData("DiskStallTimeout", "5s", "0 to 1 h", OptionChange.Any)]
-    public void An_option_says_its_value_its_range_and_whether_it_may_change(string name, string value, string allowed, OptionChange change)
+    internal void An_option_says_its_value_its_range_and_whether_it_may_change(string name, string value, string allowed, OptionChange change)
     {
         GroupOption option = GroupOptions.Describe(RaftOptions.Default).Single(option => option.Name == name);
 

@@ -18,7 +18,7 @@ public sealed class RefusalReasonTests
     [InlineData(410, "id_expired", RequestFailure.SessionExpired, "id 1-2 is earlier than those that the group remembers")]
     [InlineData(504, "change_unknown", RequestFailure.Unknown, "there was no answer in time, so perhaps no session was opened")]
     [InlineData(504, "command_unknown", RequestFailure.Unknown, "the command got no answer in time, but it may have been applied")]
-    public void The_reason_decides_and_not_the_words(int status, string reason, RequestFailure expected, string detail)
+    internal void The_reason_decides_and_not_the_words(int status, string reason, RequestFailure expected, string detail)
     {
         RequestException[] refusals =
         [

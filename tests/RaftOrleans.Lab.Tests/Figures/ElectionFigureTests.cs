@@ -29,7 +29,7 @@ public sealed class ElectionFigureTests
         Assert.Empty(row.Values.Where(value => !value.IsWithin).Select(value => FigureText.Deviation(row, value)));
     }
 
-    public static TheoryData<string, string, ElectionSetup> OtherConditions => new()
+    public static TheoryData<string, string, object> OtherConditions => new()
     {
         { "logs are equal", "150-155", ElectionLanFigure.Setup(150, 155) with { HasUnequalLogs = false } },
         { "voters' disks take 10 ms", "12-24", ElectionLanFigure.Setup(12, 24) with { VoteSync = TimeSpan.FromMilliseconds(10) } },
@@ -42,7 +42,7 @@ public sealed class ElectionFigureTests
 
     [Theory]
     [MemberData(nameof(OtherConditions))]
-    public void Under_other_conditions_a_row_is_outside_its_tolerance(string what, string label, ElectionSetup setup)
+    internal void Under_other_conditions_a_row_is_outside_its_tolerance(string what, string label, ElectionSetup setup)
     {
         FigureRow row = Lan.Rows.Single(known => known.Label == label) with { Trial = seed => ElectionTrial.Run(setup, seed) };
 

@@ -143,7 +143,7 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
     public async Task Each_write_of_a_session_gets_the_next_number_and_a_used_one_is_called_a_retry()
     {
         long session = await Group.OpenSessionAsync(TimeSpan.FromHours(1));
-        ClientSessions sessions = _page.Activity.Sessions;
+        PageSessions sessions = _page.Activity.Sessions;
         sessions.Add(session);
         List<bool> retries = [];
 

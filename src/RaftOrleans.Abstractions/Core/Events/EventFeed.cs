@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Lab;
 
 /// <summary>Numbers a group's events without gaps. Writers never wait; a slow reader learns how many events it lost.</summary>
-public sealed class EventFeed
+internal sealed class EventFeed
 {
     /// <summary>The default number of events that are kept.</summary>
     public const int DefaultCapacity = 10_000;
@@ -108,7 +108,7 @@ public sealed class EventFeed
 /// A group's latest events, and those older ones that matter (<see cref="LabEvents.Matters"/>): a node that nobody hears repeats itself
 /// many times a second, and must not push out the cause. Not thread-safe.
 /// </summary>
-public sealed class EventHistory
+internal sealed class EventHistory
 {
     /// <summary>How many events of one name and node are kept for mattering: a node that fails again and again does not push out others.</summary>
     public const int MaxAlike = 100;

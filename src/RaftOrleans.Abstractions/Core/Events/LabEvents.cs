@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Lab;
 
 /// <summary>Makes events out of what happens in a world, with the same words in every world.</summary>
-public static class LabEvents
+internal static class LabEvents
 {
     /// <summary>Name of the event that tells that the world was taken back to an earlier moment: what was told of later ones has not happened.</summary>
     public const string TakenBack = nameof(TakenBack);

@@ -3,7 +3,7 @@ using System.Reflection;
 namespace RaftOrleans.Lab;
 
 /// <summary>The members of <see cref="RaftOptions"/> by name. Ranges and reasons come from the options' own error messages.</summary>
-public static class GroupOptions
+internal static class GroupOptions
 {
     internal static readonly PropertyInfo[] Properties =
         [.. typeof(RaftOptions).GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => property.CanWrite)];
@@ -156,10 +156,10 @@ public static class GroupOptions
 /// <param name="Allowed">The range, as things are: <c>1 ms to 1 h</c>.</param>
 /// <param name="Change">Whether it may change while nodes run.</param>
 /// <param name="Reason">Why it may not, or not fall; null where it may.</param>
-public sealed record GroupOption(string Name, string Value, string Usual, string Allowed, OptionChange Change, string? Reason);
+internal sealed record GroupOption(string Name, string Value, string Usual, string Allowed, OptionChange Change, string? Reason);
 
 /// <summary>Whether an option may change while nodes run.</summary>
-public enum OptionChange
+internal enum OptionChange
 {
     /// <summary>To any value of its range.</summary>
     Any,

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Keeps commands of the key-value store out of the logs of groups that replicate something else.</summary>
-public static class KeyValueOnly
+internal static class KeyValueOnly
 {
     /// <summary>Refuses a group that does not replicate the key-value store.</summary>
     /// <exception cref="LabException"><see cref="LabFailure.Conflict"/>: it names what the group replicates, and what to use.</exception>

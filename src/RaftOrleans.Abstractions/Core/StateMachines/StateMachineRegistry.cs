@@ -87,7 +87,7 @@ public interface IStateMachineCatalog
 }
 
 /// <summary>The catalog where the code of the state machines is at hand.</summary>
-public sealed class StateMachineCatalog(StateMachineRegistry registry) : IStateMachineCatalog
+internal sealed class StateMachineCatalog(StateMachineRegistry registry) : IStateMachineCatalog
 {
     /// <inheritdoc/>
     public Task<IReadOnlyList<StateMachineDescription>> ListAsync(CancellationToken cancellation = default) =>

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace RaftOrleans.Lab;
 
 /// <summary>Reads all that a state machine holds, as its members in JSON.</summary>
-public static class WholeState
+internal static class WholeState
 {
     /// <summary>Reads it from a group.</summary>
     /// <param name="rests">The consistency of the read, without its query; linearizable by default.</param>

@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 /// Times are taken for each write with new entries, because under load one write holds hundreds. The disk's time follows from the node's
 /// durable index.
 /// </remarks>
-public sealed class NodeMetrics
+internal sealed class NodeMetrics
 {
     /// <summary>Most writes that are followed at a time; while there is no quorum they pile up. Of more, times are not measured.</summary>
     private const int MaxFollowed = 4_096;

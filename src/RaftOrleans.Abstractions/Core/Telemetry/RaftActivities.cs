@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// A client's write as activities: <see cref="Proposal"/> at the lab, and within it <see cref="Commit"/> at each node. None are made unless
 /// a listener wants them.
 /// </summary>
-public static class RaftActivities
+internal static class RaftActivities
 {
     /// <summary>The name of their source.</summary>
     public const string SourceName = "RaftOrleans";

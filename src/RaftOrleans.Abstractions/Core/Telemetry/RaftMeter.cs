@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>The instruments of Raft groups in all worlds; <c>docs/reference/metrics.md</c> lists them.</summary>
 /// <remarks>The node has no clock, so its host measures, from the node's output (<see cref="NodeMetrics"/>).</remarks>
-public static class RaftMeter
+internal static class RaftMeter
 {
     /// <summary>The meter's name.</summary>
     public const string Name = "RaftOrleans";
@@ -128,7 +128,7 @@ public static class RaftMeter
 }
 
 /// <summary>Counts injected faults, by the events that report them in every world.</summary>
-public static class FaultMetrics
+internal static class FaultMetrics
 {
     private static readonly Dictionary<string, string> Kinds = new(StringComparer.Ordinal)
     {

@@ -5,7 +5,7 @@ using System.Text.Json;
 namespace RaftOrleans.Lab;
 
 /// <summary>Escapes only what JSON requires and what a terminal or page would not show. The encoders of .NET also escape emoji.</summary>
-public sealed class ReadableJsonEncoder : JavaScriptEncoder
+internal sealed class ReadableJsonEncoder : JavaScriptEncoder
 {
     private static readonly JavaScriptEncoder Escapes = UnsafeRelaxedJsonEscaping;
 

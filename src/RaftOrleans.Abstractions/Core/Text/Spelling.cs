@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Finds the word that a misspelt one stands for.</summary>
-public static class Spelling
+internal static class Spelling
 {
     /// <summary>The nearest of some words, or null where none is near: more than a third of it would have to change.</summary>
     public static string? Nearest(string word, IEnumerable<string> words)

@@ -8,7 +8,7 @@ namespace RaftOrleans.Simulation;
 /// Raft's model (paper, sections 2 and 5): an asynchronous network that loses, duplicates, delays and reorders messages; slow processes
 /// that crash and restart; storage that keeps what it acknowledged. Safety never depends on time, except for lease reads.
 /// </remarks>
-public static class FaultCatalog
+internal static class FaultCatalog
 {
     private const FaultCoverage Covered = FaultCoverage.Covered;
     private const FaultCoverage BeyondModel = FaultCoverage.Beyond;
@@ -84,7 +84,7 @@ public static class FaultCatalog
 /// <param name="Name">Its word in consoles and files.</param>
 /// <param name="Coverage">Whether Raft promises to survive it.</param>
 /// <param name="Reason">Why it is within the model, or what is lost beyond it.</param>
-public sealed record FaultDescription(FaultKinds Kind, string Name, FaultCoverage Coverage, string Meaning, string Reason);
+internal sealed record FaultDescription(FaultKinds Kind, string Name, FaultCoverage Coverage, string Meaning, string Reason);
 
 /// <summary>Whether a fault belongs to what Raft is made for.</summary>
 public enum FaultCoverage

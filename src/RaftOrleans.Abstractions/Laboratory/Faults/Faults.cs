@@ -182,7 +182,7 @@ public sealed record ClockFaults(TimeSpan Offset = default, double Drift = 0)
 }
 
 /// <summary>How long a slow process may take for an input.</summary>
-public static class StepTimes
+internal static class StepTimes
 {
     /// <summary>The longest time.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Simulation;
 
 /// <summary>Draws times with comparisons and square roots only: a logarithm differs between machines, and then so would the runs.</summary>
-public static class LatencyDistributions
+internal static class LatencyDistributions
 {
     /// <summary>No time is longer, however heavy the tail.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromHours(1);

@@ -55,7 +55,7 @@ public sealed record LinkStatus(NodeId From, NodeId To, bool IsCut, LinkFaults F
 }
 
 /// <summary>The shapes of partitions in words.</summary>
-public static class ShapeNames
+internal static class ShapeNames
 {
     /// <summary>All words, in order.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Enum.GetValues<PartitionShape>().Select(NameOf)];
@@ -93,7 +93,7 @@ public static class ShapeNames
 }
 
 /// <summary>Clogs and releases links that are drawn, one direction each, in random order. The same in every world.</summary>
-public static class RandomLinks
+internal static class RandomLinks
 {
     /// <summary>Clogs some of the links that are not clogged yet.</summary>
     /// <param name="count">How many, 1 or more; fewer where there are not so many.</param>

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Simulation;
 
 /// <summary>Which links a shape of a partition cuts.</summary>
-public static class PartitionShapes
+internal static class PartitionShapes
 {
     /// <summary>Fewest nodes with which the shape is one.</summary>
     public static int FewestNodes(this PartitionShape shape) => shape switch

@@ -332,7 +332,7 @@ internal readonly record struct AppliedResult(ProposalOutcome Outcome, ReadOnlyM
 }
 
 /// <summary>Replays a node's disk into a state machine, for tools that read disks without a group.</summary>
-public static class StateReplay
+internal static class StateReplay
 {
     /// <summary>Applies the snapshot and the committed entries after it, as a starting node does.</summary>
     /// <param name="disk">The content of the disk.</param>

@@ -6,17 +6,17 @@ namespace RaftOrleans.Consensus;
 /// <summary>A document as a <see cref="DocumentStore"/> returns it.</summary>
 /// <param name="Version">Its version; 0 if the document does not exist.</param>
 /// <param name="Content">Its content; a slice of the answer.</param>
-public readonly record struct Document(string Name, long Version, ReadOnlyMemory<byte> Content);
+internal readonly record struct Document(string Name, long Version, ReadOnlyMemory<byte> Content);
 
 /// <summary>The outcome of a write or removal.</summary>
 /// <param name="IsDone">Whether the document had the expected version and was changed.</param>
 /// <param name="Version">The version after the command: 0 if the document does not exist.</param>
-public readonly record struct DocumentOutcome(bool IsDone, long Version);
+internal readonly record struct DocumentOutcome(bool IsDone, long Version);
 
 /// <summary>Reads the answers of a <see cref="DocumentStore"/>.</summary>
 /// <param name="Documents">The documents, in the order of their names.</param>
 /// <param name="HasMore">Whether the range holds further documents.</param>
-public sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasMore)
+internal sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasMore)
 {
     private const byte ChangeKind = 0;
     private const byte PageKind = 1;

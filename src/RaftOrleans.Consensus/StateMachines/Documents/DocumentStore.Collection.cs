@@ -6,7 +6,7 @@ namespace RaftOrleans.Consensus;
 /// The collection of cleared states. A cleared state is an empty document, whose version fences the writers that have not seen it. Once it is removed,
 /// the horizon does that: see <see cref="DocumentChange.UnchangedAt"/>.
 /// </content>
-public sealed partial class DocumentStore
+internal sealed partial class DocumentStore
 {
     /// <summary>A page ends after so many documents, or so many bytes of cleared states. It then takes a few milliseconds at most.</summary>
     private const int MaxScanned = 8_192;

@@ -8,7 +8,7 @@ namespace RaftOrleans.Consensus;
 /// A version is the index of the entry that wrote the document, plus an offset that only rises. So it is never used again, even after a
 /// removal. The library's clients raise the offset, so that versions also rise across a restore. It is stored under the empty name, with the quota.
 /// </remarks>
-public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
+internal sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
 {
     /// <summary>Most bytes of contents in one answer, but one document always fits.</summary>
     private const int MaxPageBytes = 4 << 20;

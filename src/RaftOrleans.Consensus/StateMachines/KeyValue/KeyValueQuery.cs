@@ -3,7 +3,7 @@ using System.Text.Unicode;
 namespace RaftOrleans.Consensus;
 
 /// <summary>Makes the queries of <see cref="KeyValueStore"/>.</summary>
-public static class KeyValueQuery
+internal static class KeyValueQuery
 {
     /// <summary>Most entries in a page of a list.</summary>
     public const int MaxEntries = 10_000;

@@ -3,7 +3,7 @@ using System.Text;
 namespace RaftOrleans.Consensus;
 
 /// <summary>The answer of <see cref="KeyValueStore"/> to a command or query.</summary>
-public sealed record KeyValueResult
+internal sealed record KeyValueResult
 {
     /// <summary>Fewest bytes of an entry: one each for key, value and their lengths.</summary>
     private const int MinEntrySize = 4;
@@ -101,7 +101,7 @@ public enum KeyValueStatus : byte
 }
 
 /// <summary>A key and its value, which is JSON without insignificant white space.</summary>
-public readonly record struct KeyValueEntry(string Key, string Value);
+internal readonly record struct KeyValueEntry(string Key, string Value);
 
 /// <summary>What follows the status in a result: its second byte.</summary>
 internal enum KeyValueResultForm : byte

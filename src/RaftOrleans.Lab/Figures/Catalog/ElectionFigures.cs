@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-public static class FigureCatalog
+internal static class FigureCatalog
 {
     /// <summary>The figures: those with published values first.</summary>
     public static IReadOnlyList<Figure> All { get; } =

@@ -79,7 +79,7 @@ internal static class SplitVotesFigure
 }
 
 /// <summary>Closed forms for the timing of elections (dissertation, chapter 9).</summary>
-public static class SplitVotes
+internal static class SplitVotes
 {
     /// <summary>The mean position of the earliest of several timeouts in their range, 0 to 1.</summary>
     /// <param name="servers">How many draw a timeout; 1 or more.</param>

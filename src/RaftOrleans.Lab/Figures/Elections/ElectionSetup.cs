@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The conditions of a measured election between nodes without PreVote, CheckQuorum, stickiness and leases.</summary>
-public sealed record ElectionSetup
+internal sealed record ElectionSetup
 {
     public required TimeSpan TimeoutMin { get; init; }
 
@@ -61,7 +61,7 @@ public sealed record ElectionSetup
 }
 
 /// <summary>How a measured election begins, and when it is over.</summary>
-public enum ElectionStart
+internal enum ElectionStart
 {
     /// <summary>From the crash of a leader, at a random moment, until a server receives the first heartbeat of another one.</summary>
     LeaderCrash,

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>One election between real nodes in its own world. Lost messages give the logs their lengths.</summary>
-public sealed class ElectionTrial
+internal sealed class ElectionTrial
 {
     private const ulong CrashPurpose = 1;
     private const ulong ClockPurpose = 2;

@@ -4,7 +4,7 @@ using System.Text;
 namespace RaftOrleans.Lab;
 
 /// <summary>A figure as one page, and its trials as a file.</summary>
-public static class FigureReport
+internal static class FigureReport
 {
     /// <summary>The page, with table and charts; it needs nothing but itself.</summary>
     public static string Html(FigureResult result)
@@ -101,7 +101,7 @@ public static class FigureReport
     }
 }
 
-public static class FigureCharts
+internal static class FigureCharts
 {
     /// <summary>Most points of a curve: more would make the file larger and the curve no better.</summary>
     private const int MostPoints = 250;
@@ -188,7 +188,7 @@ public static class FigureCharts
 }
 
 /// <summary>The numbers of figures as text: four digits are more than any of them is sure of.</summary>
-public static class FigureText
+internal static class FigureText
 {
     /// <summary>A value of a statistic; shares of whole numbers as such.</summary>
     public static string Number(double value)

@@ -7,7 +7,7 @@ namespace RaftOrleans.Lab;
 /// <see cref="ConfidenceIntervals"/> has the ranges for the process. Those for another sample include its scatter: quantile ranges go from
 /// one order statistic to another (levels by the arc sine transformation), and mean ranges are normal.
 /// </remarks>
-public sealed class TrialSample
+internal sealed class TrialSample
 {
     /// <summary>The beginning of the tail, which is assumed to be exponential.</summary>
     private const double TailLevel = .9;
@@ -121,7 +121,7 @@ public sealed class TrialSample
 /// <summary>A number that sums up the trials of a row.</summary>
 /// <param name="Name">Its name in tables and documents, such as <c>p50</c>.</param>
 /// <param name="Level">Of a quantile, the share of trials that are at most as long; 0 to 1.</param>
-public sealed record Statistic(string Name, StatisticKind Kind, double Level = 0)
+internal sealed record Statistic(string Name, StatisticKind Kind, double Level = 0)
 {
     public static Statistic P10 { get; } = new("p10", StatisticKind.Quantile, .1);
 
@@ -149,7 +149,7 @@ public sealed record Statistic(string Name, StatisticKind Kind, double Level = 0
     public bool IsShare => Kind is StatisticKind.FirstRoundShare or StatisticKind.LaterRoundShare;
 }
 
-public enum StatisticKind
+internal enum StatisticKind
 {
     /// <summary>A value that a given share of the trials do not exceed.</summary>
     Quantile,
@@ -166,10 +166,10 @@ public enum StatisticKind
 }
 
 /// <param name="Rounding">Half a unit of its last digit, where it was computed and not measured; else 0.</param>
-public sealed record PublishedValue(Statistic Statistic, double Value, double Rounding = 0);
+internal sealed record PublishedValue(Statistic Statistic, double Value, double Rounding = 0);
 
 /// <summary>A range of values, both ends included.</summary>
-public readonly record struct ValueRange(double Low, double High)
+internal readonly record struct ValueRange(double Low, double High)
 {
     public bool Contains(double value) => value >= Low && value <= High;
 

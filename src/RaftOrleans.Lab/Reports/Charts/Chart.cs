@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A chart: lines, steps and points over one horizontal axis, with bands and marks behind them.</summary>
-public sealed record Chart
+internal sealed record Chart
 {
     public required string Title { get; init; }
 
@@ -27,7 +27,7 @@ public sealed record Chart
 /// <param name="Minimum">Its lower end; null to fit the points.</param>
 /// <param name="Maximum">Its upper end; null to fit the points.</param>
 /// <param name="IsWhole">Whether things are counted, so that there is nothing between 1 and 2.</param>
-public sealed record ChartAxis(
+internal sealed record ChartAxis(
     string Title, bool IsLogarithmic = false, double? Minimum = null, double? Maximum = null, bool IsWhole = false)
 {
     /// <summary>The only values that get a tick, with their labels; null for evenly spaced numbers.</summary>
@@ -37,7 +37,7 @@ public sealed record ChartAxis(
 /// <summary>A series of a chart, with one entry in the legend.</summary>
 /// <param name="Name">Its name in the legend; empty for none.</param>
 /// <param name="Points">Its points, in the order in which they are joined. A point that is not a number interrupts a line.</param>
-public sealed record ChartSeries(string Name, ChartSeriesKind Kind, IReadOnlyList<ChartPoint> Points)
+internal sealed record ChartSeries(string Name, ChartSeriesKind Kind, IReadOnlyList<ChartPoint> Points)
 {
     /// <summary>Its colour; by the series' place in the chart where null.</summary>
     public ReportColor? Color { get; init; }
@@ -69,7 +69,7 @@ public sealed record ChartSeries(string Name, ChartSeriesKind Kind, IReadOnlyLis
     }
 }
 
-public enum ChartSeriesKind
+internal enum ChartSeriesKind
 {
     Line,
 
@@ -81,12 +81,12 @@ public enum ChartSeriesKind
 
 /// <param name="Low">Lower end of its confidence interval, or null where it has none.</param>
 /// <param name="High">Upper end of its confidence interval, or null where it has none.</param>
-public readonly record struct ChartPoint(double X, double Y, double? Low = null, double? High = null);
+internal readonly record struct ChartPoint(double X, double Y, double? Low = null, double? High = null);
 
 /// <summary>A part of the horizontal axis with a meaning: a fault is in force, a node leads.</summary>
 /// <param name="To">Its end, not before <paramref name="From"/>.</param>
 /// <param name="Label">A short label; empty for none.</param>
-public sealed record ChartBand(double From, double To, string Label, ReportColor Color = ReportColor.Fault);
+internal sealed record ChartBand(double From, double To, string Label, ReportColor Color = ReportColor.Fault);
 
 /// <summary>A vertical line at a moment, or at a value of the horizontal axis.</summary>
-public sealed record ChartMark(double At, string Label, ReportColor Color = ReportColor.Muted);
+internal sealed record ChartMark(double At, string Label, ReportColor Color = ReportColor.Muted);

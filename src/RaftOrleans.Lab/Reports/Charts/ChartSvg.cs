@@ -12,7 +12,7 @@ namespace RaftOrleans.Lab;
 /// Draws charts as SVG with OxyPlot. It knows only fixed colours, so stand-ins are replaced by CSS variables afterwards: charts follow the
 /// page's dark mode.
 /// </summary>
-public static partial class ChartSvg
+internal static partial class ChartSvg
 {
     private const string Font = "system-ui, sans-serif";
 

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-public static class ReportColors
+internal static class ReportColors
 {
     /// <summary>How many <see cref="ReportColor.Series1"/> and following there are; the next one is the first again.</summary>
     public const int SeriesCount = 9;
@@ -47,7 +47,7 @@ public static class ReportColors
 }
 
 /// <summary>The colours of reports by meaning. Pictures use CSS variables (<see cref="ReportColors"/>) for light and dark.</summary>
-public enum ReportColor
+internal enum ReportColor
 {
     Ink,
 

@@ -106,7 +106,7 @@ internal sealed class SvgCanvas
 }
 
 /// <summary>Makes a file of a picture, or prepares several for one page.</summary>
-public static partial class SvgText
+internal static partial class SvgText
 {
     private const RegexOptions Plain = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
@@ -149,7 +149,7 @@ public static partial class SvgText
 }
 
 /// <summary>Any text as a part of an HTML page or an SVG picture.</summary>
-public static class XmlText
+internal static class XmlText
 {
     /// <summary>Escapes text for XML content and quoted attributes. Characters that XML cannot hold become U+FFFD.</summary>
     public static string Escape(string text) => string.Concat(text.EnumerateRunes().Select(Escape));

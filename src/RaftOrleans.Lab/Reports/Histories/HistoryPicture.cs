@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab;
 /// A history as a picture: a bar for each operation from call to return, and rows for each client. Ticks show where operations took effect;
 /// if no order explains the answers, the smallest inexplicable part stands out.
 /// </summary>
-public sealed class HistoryPicture
+internal sealed class HistoryPicture
 {
     private const double Left = 90;
     private const double Right = 20;
@@ -263,7 +263,7 @@ public sealed class HistoryPicture
     }
 }
 
-public sealed record HistoryPictureOptions
+internal sealed record HistoryPictureOptions
 {
     /// <summary>Orders that explain the answers, of some keys or all: where each operation took effect.</summary>
     public IReadOnlyList<KeyOrder> Orders { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A history on a page: whether it is linearizable, what else of it holds, and its picture.</summary>
-public static class HistoryReport
+internal static class HistoryReport
 {
     public static string Page(string name, OperationHistory history, LinearizabilityResult check, IReadOnlyList<GuaranteeResult> guarantees)
     {

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// Builds a self-contained HTML page without scripts, whose own policy forbids to load anything. All texts are escaped; pictures are taken
 /// as they are. The page is well-formed XML.
 /// </summary>
-public sealed class HtmlPage
+internal sealed class HtmlPage
 {
     private readonly StringBuilder _body = new();
     private readonly string _title;
@@ -157,7 +157,7 @@ public sealed class HtmlPage
 }
 
 /// <param name="Text">Any text; line breaks are kept.</param>
-public readonly record struct HtmlCell(string Text, HtmlTone Tone = HtmlTone.Plain)
+internal readonly record struct HtmlCell(string Text, HtmlTone Tone = HtmlTone.Plain)
 {
     public static implicit operator HtmlCell(string text) => new(text);
 
@@ -165,14 +165,14 @@ public readonly record struct HtmlCell(string Text, HtmlTone Tone = HtmlTone.Pla
 }
 
 /// <param name="IsNumber">Whether it holds numbers, which stand at the right.</param>
-public readonly record struct HtmlColumn(string Title, bool IsNumber = false)
+internal readonly record struct HtmlColumn(string Title, bool IsNumber = false)
 {
     public static implicit operator HtmlColumn(string title) => new(title);
 
     public static HtmlColumn FromString(string title) => new(title);
 }
 
-public enum HtmlTone
+internal enum HtmlTone
 {
     Plain,
 

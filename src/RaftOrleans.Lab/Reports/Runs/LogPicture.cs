@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The logs of nodes as rows of boxes, as in figures 6 and 7 of the paper: a box per entry, coloured by its term.</summary>
-public static class LogPicture
+internal static class LogPicture
 {
     private const double Left = 60;
     private const double Top = 26;

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.Lab;
 
-public sealed record RunEvidence
+internal sealed record RunEvidence
 {
     public required string Title { get; init; }
 
@@ -116,7 +116,7 @@ internal static class ReportJson
     };
 }
 
-public static class SearchEvidence
+internal static class SearchEvidence
 {
     public static RunEvidence Evidence(this RecordedSearchRun recorded, IReadOnlyList<string> commands)
     {

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RaftOrleans.Lab;
 
 /// <summary>The report of a run: a self-contained HTML page, a JSON document with the same facts, and their history and trace.</summary>
-public sealed class RunReport
+internal sealed class RunReport
 {
     /// <summary>The most that the check of the history may cost; beyond it the page says that nothing is known.</summary>
     private const long MaxCheckSteps = 5_000_000;

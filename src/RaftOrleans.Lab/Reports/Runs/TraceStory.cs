@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>A summary of a trace: leaders, faults and terms over time.</summary>
-public sealed class TraceStory
+internal sealed class TraceStory
 {
     /// <summary>A share of the run's duration.</summary>
     private const double ChartResolution = 0.02;
@@ -114,9 +114,9 @@ public sealed class TraceStory
 /// <param name="From">When it began, since the run began.</param>
 /// <param name="To">When it ended; the end of the run where it did not.</param>
 /// <param name="Node">The node; none for the network.</param>
-public sealed record FaultBand(TimeSpan From, TimeSpan To, NodeId Node, string What);
+internal sealed record FaultBand(TimeSpan From, TimeSpan To, NodeId Node, string What);
 
 /// <summary>The time in which a node led a term.</summary>
 /// <param name="From">When it was elected, since the run began.</param>
 /// <param name="To">When it led no more, because it stepped down or did not run; the end of the run where it still led.</param>
-public sealed record Reign(NodeId Node, long Term, TimeSpan From, TimeSpan To);
+internal sealed record Reign(NodeId Node, long Term, TimeSpan From, TimeSpan To);

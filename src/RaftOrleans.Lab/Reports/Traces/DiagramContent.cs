@@ -72,7 +72,7 @@ internal sealed record DiagramContent(
 }
 
 /// <summary>Which part of a trace a diagram shows, and how much of it.</summary>
-public sealed record DiagramOptions
+internal sealed record DiagramOptions
 {
     public const int DefaultMaxMessages = 300;
 

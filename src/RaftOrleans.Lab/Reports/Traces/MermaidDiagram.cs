@@ -3,7 +3,7 @@ using System.Text;
 namespace RaftOrleans.Lab;
 
 /// <summary>A trace as a Mermaid sequence diagram. Messages stand where they arrive.</summary>
-public static class MermaidDiagram
+internal static class MermaidDiagram
 {
     public static string Write(IReadOnlyList<TraceStep> steps, DiagramOptions? options = null)
     {

@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab;
 /// A trace as a space-time diagram (Lamport, 1978): a lane per node in the colour of its role, time downward, an arrow per message. Busy
 /// times are stretched, quiet ones shortened.
 /// </summary>
-public sealed class SpaceTimeDiagram
+internal sealed class SpaceTimeDiagram
 {
     private const double Left = 96;
     private const double Top = 62;

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RaftOrleans.Lab;
 
 /// <summary>Reads scenario files. docs/reference/scenario-format.md and the JSON schema describe the format.</summary>
-public static class ScenarioFile
+internal static class ScenarioFile
 {
     /// <summary>The JSON schema's file name; every scenario file names it in its first line.</summary>
     public const string SchemaName = "scenario.schema.json";

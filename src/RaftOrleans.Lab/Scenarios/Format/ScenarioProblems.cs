@@ -25,7 +25,7 @@ internal sealed class ScenarioProblems(string file)
 }
 
 /// <param name="Key">The path of keys that leads there, such as <c>steps[3].crash</c>; empty for the file as a whole.</param>
-public sealed record ScenarioError(string File, int Line, int Column, string Key, string Message)
+internal sealed record ScenarioError(string File, int Line, int Column, string Key, string Message)
 {
     /// <summary>The error in one line, in the form that editors turn into a link.</summary>
     public override string ToString() => $"{File}:{Line}:{Column}: {Statement}";
@@ -35,7 +35,7 @@ public sealed record ScenarioError(string File, int Line, int Column, string Key
 }
 
 /// <summary>A file is not a scenario. Says everything that is wrong with it, not only the first.</summary>
-public sealed class ScenarioFormatException : Exception
+internal sealed class ScenarioFormatException : Exception
 {
     public ScenarioFormatException(IReadOnlyList<ScenarioError> errors)
         : base(string.Join(Environment.NewLine, errors)) => Errors = errors;

@@ -274,7 +274,7 @@ public enum ScenarioFault
 }
 
 /// <summary>Which kinds of faults a step's fault can be. <see cref="FaultCatalog"/> says whether those are within Raft's model.</summary>
-public static class ScenarioFaults
+internal static class ScenarioFaults
 {
     /// <summary>The kinds that a fault can be; none for a second activation, which the search never causes.</summary>
     public static FaultKinds KindsOf(ScenarioFault fault) => fault switch

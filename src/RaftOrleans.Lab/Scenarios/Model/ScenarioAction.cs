@@ -19,10 +19,10 @@ public abstract partial record ScenarioAction
     internal MessageTypes Messages { get; init; } = MessageTypes.All;
 
     /// <summary>Remembers this moment, to compare with later.</summary>
-    public sealed record Mark(string Name) : ScenarioAction;
+    internal sealed record Mark(string Name) : ScenarioAction;
 
     /// <summary>Gives nodes names. No node is picked twice by a part that is looked up.</summary>
-    public sealed record Pick(IReadOnlyList<KeyValuePair<string, NodeSet>> Names) : ScenarioAction;
+    internal sealed record Pick(IReadOnlyList<KeyValuePair<string, NodeSet>> Names) : ScenarioAction;
 
     /// <param name="Function">A write, a delete, an append or a compare-and-set.</param>
     /// <param name="Value">The value as JSON text, or null for a delete.</param>
@@ -32,7 +32,7 @@ public abstract partial record ScenarioAction
     /// <param name="Session">The name of the client session it belongs to, or null.</param>
     /// <param name="Sequence">Its number there; with the same number it is the same write, sent again.</param>
     /// <param name="IsInBackground">Whether the run continues at once and accepts every outcome.</param>
-    public sealed record Write(
+    internal sealed record Write(
         OperationFunction Function,
         string Key,
         string? Value,
@@ -46,11 +46,11 @@ public abstract partial record ScenarioAction
         bool IsInBackground = false) : ScenarioAction;
 
     /// <param name="Value">The expected value as JSON text, where one is.</param>
-    public sealed record Read(
+    internal sealed record Read(
         string Key, ReadConsistency Consistency, NodeSet? Via, TimeSpan Timeout, ReadWish Wish, string? Value) : ScenarioAction;
 
     /// <param name="IsRefused">Of a restart: whether they are expected not to start.</param>
-    public sealed record Process(ProcessAction Kind, NodeSet Nodes, bool IsRefused = false) : ScenarioAction
+    internal sealed record Process(ProcessAction Kind, NodeSet Nodes, bool IsRefused = false) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => Kind switch
         {
@@ -62,30 +62,30 @@ public abstract partial record ScenarioAction
         public override NodeSet? Subject => Nodes;
     }
 
-    public sealed record StepDown(NodeSet Node) : ScenarioAction
+    internal sealed record StepDown(NodeSet Node) : ScenarioAction
     {
         public override NodeSet? Subject => Node;
     }
 
     /// <param name="IsForced">Whether it skips PreVote and is heard by nodes that hear from a leader.</param>
-    public sealed record Campaign(NodeSet Node, bool IsForced) : ScenarioAction
+    internal sealed record Campaign(NodeSet Node, bool IsForced) : ScenarioAction
     {
         public override NodeSet? Subject => Node;
     }
 
-    public sealed record Transfer(NodeSet Node, ChangeCall Call) : ScenarioAction
+    internal sealed record Transfer(NodeSet Node, ChangeCall Call) : ScenarioAction
     {
         public override NodeSet? Subject => Node;
     }
 
     /// <summary>Makes nodes write their state down and compact their logs.</summary>
-    public sealed record TakeSnapshot(NodeSet Nodes) : ScenarioAction
+    internal sealed record TakeSnapshot(NodeSet Nodes) : ScenarioAction
     {
         public override NodeSet? Subject => Nodes;
     }
 
     /// <summary>Crashes a node and takes its disk away. A step that gives it a name names its next incarnation.</summary>
-    public sealed record Wipe(NodeSet Node) : ScenarioAction
+    internal sealed record Wipe(NodeSet Node) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.DiskLoss];
 
@@ -93,7 +93,7 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Lets a second activation of a node open its disk while the first runs on.</summary>
-    public sealed record Duplicate(NodeSet Node) : ScenarioAction
+    internal sealed record Duplicate(NodeSet Node) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.SecondActivation];
 
@@ -103,7 +103,7 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Takes a node's records out of the grain storage and starts it under its old name.</summary>
-    public sealed record LoseRecords(NodeSet Node) : ScenarioAction
+    internal sealed record LoseRecords(NodeSet Node) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.DiskLoss];
 
@@ -112,41 +112,41 @@ public abstract partial record ScenarioAction
         public override IReadOnlyList<string> Worlds => ["orleans"];
     }
 
-    public sealed record AddNode(string Name) : ScenarioAction;
+    internal sealed record AddNode(string Name) : ScenarioAction;
 
     /// <param name="Voters">New voters, or null.</param>
     /// <param name="Learners">New learners, which get the log and do not vote, or null.</param>
     /// <param name="Removed">Nodes to remove, or null.</param>
     /// <param name="IsAtOnce">Whether new voters do not have to catch up first.</param>
     /// <param name="IsJoint">Whether even one voter changes through a joint membership.</param>
-    public sealed record Members(
+    internal sealed record Members(
         NodeSet? Voters, NodeSet? Learners, NodeSet? Removed, bool IsAtOnce, bool IsJoint, ChangeCall Call) : ScenarioAction;
 
     /// <summary>How something is asked for that only a leader can do.</summary>
     /// <param name="Outcomes">The allowed outcomes.</param>
-    public sealed record ChangeCall(NodeSet? Via, TimeSpan Timeout, IReadOnlyList<ChangeOutcome> Outcomes);
+    internal sealed record ChangeCall(NodeSet? Via, TimeSpan Timeout, IReadOnlyList<ChangeOutcome> Outcomes);
 
     /// <summary>Cuts the network into sides; nodes of no side are one more.</summary>
-    public sealed record Partition(IReadOnlyList<NodeSet> Sides) : ScenarioAction
+    internal sealed record Partition(IReadOnlyList<NodeSet> Sides) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.Partition];
     }
 
     /// <summary>Cuts the network in a shape around a node; null for the leader.</summary>
-    public sealed record Shaped(PartitionShape Shape, NodeSet? Around) : ScenarioAction
+    internal sealed record Shaped(PartitionShape Shape, NodeSet? Around) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.Partition];
     }
 
     /// <param name="IsOneWay">Whether only what goes from the first to the second.</param>
     /// <param name="Share">Each of these links with this probability, in random order.</param>
-    public sealed record Clogging(NodeSet From, NodeSet To, bool IsOneWay, double Share, bool IsRelease) : ScenarioAction
+    internal sealed record Clogging(NodeSet From, NodeSet To, bool IsOneWay, double Share, bool IsRelease) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => IsRelease ? [] : [ScenarioFault.Clog];
     }
 
     /// <summary>Lets a process take a time for every input; zero for as usual.</summary>
-    public sealed record Slow(NodeSet Node, TimeSpan Step) : ScenarioAction
+    internal sealed record Slow(NodeSet Node, TimeSpan Step) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => Step == TimeSpan.Zero ? [] : [ScenarioFault.SlowProcess];
 
@@ -156,20 +156,20 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Cuts nodes off from all others, and from each other.</summary>
-    public sealed record Isolate(NodeSet Nodes) : ScenarioAction
+    internal sealed record Isolate(NodeSet Nodes) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.Partition];
 
         public override NodeSet? Subject => Nodes;
     }
 
-    public sealed record Cut(NodeSet From, NodeSet To, bool IsOneWay) : ScenarioAction
+    internal sealed record Cut(NodeSet From, NodeSet To, bool IsOneWay) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => [ScenarioFault.Cut];
     }
 
     /// <summary>Gives links faults; with none of them it takes them away.</summary>
-    public sealed record Link(NodeSet From, NodeSet To, LinkFaults LinkFaults, bool IsOneWay) : ScenarioAction
+    internal sealed record Link(NodeSet From, NodeSet To, LinkFaults LinkFaults, bool IsOneWay) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults
         {
@@ -199,7 +199,7 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Gives a node's disk faults; with none of them it takes them away.</summary>
-    public sealed record Disk(NodeSet Node, DiskFaults DiskFaults) : ScenarioAction
+    internal sealed record Disk(NodeSet Node, DiskFaults DiskFaults) : ScenarioAction
     {
         public override IReadOnlyList<string> Worlds => DiskFaults.Unsynced == UnsyncedLoss.Drawn ? Scenario.AllWorlds : ["simulated"];
 
@@ -219,7 +219,7 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Sets a node's clock forward, and how fast it runs.</summary>
-    public sealed record Clock(NodeSet Node, ClockFaults ClockFaults) : ScenarioAction
+    internal sealed record Clock(NodeSet Node, ClockFaults ClockFaults) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => ClockFaults == ClockFaults.None ? [] : [ScenarioFault.WrongClock];
 
@@ -229,16 +229,16 @@ public abstract partial record ScenarioAction
     }
 
     /// <param name="Lifetime">How long it lives without a sign of life.</param>
-    public sealed record OpenSession(string Name, TimeSpan Lifetime) : ScenarioAction
+    internal sealed record OpenSession(string Name, TimeSpan Lifetime) : ScenarioAction
     {
         /// <summary>The node to ask; null for the leader.</summary>
         internal NodeSet? Via { get; init; }
     }
 
-    public sealed record ChangeOptions(IReadOnlyList<KeyValuePair<string, string>> Changes, bool IsRefused) : ScenarioAction;
+    internal sealed record ChangeOptions(IReadOnlyList<KeyValuePair<string, string>> Changes, bool IsRefused) : ScenarioAction;
 
     /// <summary>Takes away all cuts and link faults. Disks and clocks stay as they are.</summary>
-    public sealed record Heal : ScenarioAction;
+    internal sealed record Heal : ScenarioAction;
 
     /// <summary>Restores the cut links of nodes, except those to other isolated nodes.</summary>
     internal sealed record Reconnect(NodeSet Nodes) : ScenarioAction;
@@ -249,7 +249,7 @@ public abstract partial record ScenarioAction
     /// <summary>Waits until the latest timed fault has lasted this long, and undoes it.</summary>
     internal sealed record EndFault(TimeSpan Duration) : ScenarioAction;
 
-    public sealed record Wait(TimeSpan Time) : ScenarioAction
+    internal sealed record Wait(TimeSpan Time) : ScenarioAction
     {
         /// <summary>The wait takes up to this much longer, drawn evenly.</summary>
         internal TimeSpan Spread { get; init; }
@@ -267,7 +267,7 @@ public abstract partial record ScenarioAction
     }
 
     /// <summary>Expects something to hold, now or within the step's time.</summary>
-    public sealed record Expect(ScenarioFact Fact) : ScenarioAction;
+    internal sealed record Expect(ScenarioFact Fact) : ScenarioAction;
 }
 
 /// <summary>The rule or option that makes a scenario hold, to run it without.</summary>
@@ -287,7 +287,7 @@ public sealed record ScenarioOff(string? BrokenRule, IReadOnlyList<KeyValuePair<
 }
 
 /// <summary>An outcome of a write that a scenario can expect.</summary>
-public enum WriteOutcome
+internal enum WriteOutcome
 {
     Applied,
 
@@ -308,7 +308,7 @@ public enum WriteOutcome
 }
 
 /// <summary>An outcome of a membership change or a transfer that a scenario can expect.</summary>
-public enum ChangeOutcome
+internal enum ChangeOutcome
 {
     /// <summary>It was begun and is committed; or the target leads.</summary>
     Applied,
@@ -325,7 +325,7 @@ public enum ChangeOutcome
 }
 
 /// <summary>An outcome of a read that a scenario can expect.</summary>
-public enum ReadWish
+internal enum ReadWish
 {
     Answered,
 

@@ -21,7 +21,7 @@ public abstract partial record ScenarioFact
 
     /// <param name="State">The expectation about the leader.</param>
     /// <param name="Node">The node it is about, where it is about one.</param>
-    public sealed record Leader(LeaderState State, NodeSet? Node) : ScenarioFact
+    internal sealed record Leader(LeaderState State, NodeSet? Node) : ScenarioFact
     {
         public override bool IsSeen => true;
 
@@ -35,14 +35,14 @@ public abstract partial record ScenarioFact
         };
     }
 
-    public sealed record HasRole(NodeSet Of, Role Role) : ScenarioFact
+    internal sealed record HasRole(NodeSet Of, Role Role) : ScenarioFact
     {
         public override bool IsSeen => true;
 
         public override string Statement => $"{(Of.IsSeveral ? "each of " : "")}{Of.InWords} is {Prose.Of(Role)}";
     }
 
-    public sealed record HasHealth(NodeSet Of, NodeHealth Health) : ScenarioFact
+    internal sealed record HasHealth(NodeSet Of, NodeHealth Health) : ScenarioFact
     {
         public override string Statement => (Of.Words.Count, Health) switch
         {
@@ -54,7 +54,7 @@ public abstract partial record ScenarioFact
     }
 
     /// <summary>The voters of the group, as its leader knows them: committed, and not on the way to others.</summary>
-    public sealed record Voters(NodeSet Nodes) : ScenarioFact
+    internal sealed record Voters(NodeSet Nodes) : ScenarioFact
     {
         public override bool IsSeen => true;
 
@@ -64,7 +64,7 @@ public abstract partial record ScenarioFact
     /// <summary>How large something is, or how much it has grown.</summary>
     /// <param name="Of">The nodes whose highest is meant; null for all.</param>
     /// <param name="Since">The mark it is compared with; null for the thing itself.</param>
-    public sealed record Measure(ScenarioQuantity Quantity, NodeSet? Of, string? Since, long? AtLeast, long? AtMost) : ScenarioFact
+    internal sealed record Measure(ScenarioQuantity Quantity, NodeSet? Of, string? Since, long? AtLeast, long? AtMost) : ScenarioFact
     {
         public override bool IsSeen => true;
 
@@ -134,7 +134,7 @@ public abstract partial record ScenarioFact
 
     /// <summary>The longest time without an acknowledged write.</summary>
     /// <param name="Since">The mark from which on it is measured; null for the beginning.</param>
-    public sealed record Gap(string? Since, TimeSpan? AtLeast, TimeSpan? AtMost) : ScenarioFact
+    internal sealed record Gap(string? Since, TimeSpan? AtLeast, TimeSpan? AtMost) : ScenarioFact
     {
         public override string Statement =>
             $"the longest pause in writes{After(Since)} is {InWords(AtLeast, AtMost, ScenarioDuration.Format)}";
@@ -142,7 +142,7 @@ public abstract partial record ScenarioFact
 
     /// <summary>How many logs hold an entry.</summary>
     /// <param name="Term">Its term; null for the highest among those at its index.</param>
-    public sealed record Copies(EntryReference Entry, long? AtLeast, long? AtMost, long? Term = null) : ScenarioFact
+    internal sealed record Copies(EntryReference Entry, long? AtLeast, long? AtMost, long? Term = null) : ScenarioFact
     {
         public override bool IsSeen => true;
 
@@ -153,7 +153,7 @@ public abstract partial record ScenarioFact
     }
 
     /// <summary>The logs of all running nodes are equal, entry by entry, and known to be committed to their end.</summary>
-    public sealed record EqualLogs : ScenarioFact
+    internal sealed record EqualLogs : ScenarioFact
     {
         public override string Statement => $"the logs of {Of?.InWords ?? "all running nodes"} are equal and committed";
 
@@ -163,26 +163,26 @@ public abstract partial record ScenarioFact
 
     /// <param name="Json">The value as JSON text; null for an absent key.</param>
     /// <param name="Of">The nodes whose own state is meant; null for a linearizable read.</param>
-    public sealed record HasValue(string Key, string? Json, NodeSet? Of) : ScenarioFact
+    internal sealed record HasValue(string Key, string? Json, NodeSet? Of) : ScenarioFact
     {
         public override string Statement =>
             $"key '{Key}' {(Json is null ? "is absent" : $"holds {Json}")}{(Of is null ? "" : $" on {Of.InWords}")}";
     }
 
     /// <summary>Every acknowledged write is committed in the log of every running node, at the index at which it was acknowledged.</summary>
-    public sealed record WritesAreKept : ScenarioFact
+    internal sealed record WritesAreKept : ScenarioFact
     {
         public override string Statement => "every acknowledged write is in the log of every running node";
     }
 
-    public sealed record IsLinearizable : ScenarioFact
+    internal sealed record IsLinearizable : ScenarioFact
     {
         public override string Statement => "the history is linearizable";
 
         public override bool CanComeTrue => false;
     }
 
-    public sealed record IsSafe : ScenarioFact
+    internal sealed record IsSafe : ScenarioFact
     {
         public override string Statement => "no safety property is violated";
 
@@ -190,7 +190,7 @@ public abstract partial record ScenarioFact
     }
 
     /// <summary>A safety property was violated: what follows where a rule is broken.</summary>
-    public sealed record IsViolated(SafetyProperty Property) : ScenarioFact
+    internal sealed record IsViolated(SafetyProperty Property) : ScenarioFact
     {
         public override string Statement => $"{Property} is violated";
 
@@ -209,7 +209,7 @@ public abstract partial record ScenarioFact
         };
 }
 
-public enum LeaderState
+internal enum LeaderState
 {
     Any,
 
@@ -225,7 +225,7 @@ public enum LeaderState
 }
 
 /// <summary>Something that is counted; only what a leader keeps about its followers can fall while nodes run.</summary>
-public enum ScenarioQuantity
+internal enum ScenarioQuantity
 {
     Term,
 
@@ -256,7 +256,7 @@ public enum ScenarioQuantity
 /// <summary>An entry of the log: by its index, or as the n-th after the end of the longest log at a mark.</summary>
 /// <param name="Mark">The mark, or null for an index.</param>
 /// <param name="Number">The index, or the distance from the mark.</param>
-public sealed record EntryReference(string? Mark, long Number)
+internal sealed record EntryReference(string? Mark, long Number)
 {
     public override string ToString() => $"{(Mark is null ? "" : $"{Mark}+")}{Number}";
 }

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Runs scenarios: creates the group, does the steps, checks the expectations and deletes the group.</summary>
-public static class ScenarioRunner
+internal static class ScenarioRunner
 {
     /// <summary>Runs a scenario in any world. The seed decides which nodes are drawn and what the clients do.</summary>
     /// <param name="lab">The world, which stays the caller's.</param>
@@ -78,7 +78,7 @@ public static class ScenarioRunner
     }
 }
 
-public sealed record ScenarioRunOptions
+internal sealed record ScenarioRunOptions
 {
     /// <summary>The seed; null for the scenario's own.</summary>
     public long? Seed { get; init; }

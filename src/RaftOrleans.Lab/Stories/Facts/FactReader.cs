@@ -18,7 +18,7 @@ internal sealed class FactReader
         }
 
         FactReader reader = new();
-        reader.ServerOf(cause.Node).View = NodeView.Of(node.Before);
+        reader.ServerOf(cause.Node).View = TracedNode.Of(node.Before);
         return reader.Read([cause with { Terms = cause.Terms ?? node.After.Terms }, .. happened.Effects]);
     }
 
@@ -119,7 +119,7 @@ internal sealed class FactReader
 
         public NodeId Id { get; set; }
 
-        public NodeView? View { get; set; }
+        public TracedNode? View { get; set; }
 
         /// <summary>The term that it runs and leads in, or null.</summary>
         public long? LedTerm { get; set; }
@@ -128,7 +128,7 @@ internal sealed class FactReader
 
         public void Take(TraceStep step, TraceState state, NodeTurn turn)
         {
-            turn.After = View = new NodeView(state, step.Terms ?? View?.Terms, step.Members ?? View?.Members ?? Membership.None);
+            turn.After = View = new TracedNode(state, step.Terms ?? View?.Terms, step.Members ?? View?.Members ?? Membership.None);
             if (step.Event is TraceEvents.Start or TraceEvents.Restart)
             {
                 _received.Clear();

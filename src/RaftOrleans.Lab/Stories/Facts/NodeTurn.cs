@@ -2,13 +2,13 @@ namespace RaftOrleans.Lab;
 
 /// <summary>The inputs that a node takes at once, with its remarks and messages, and its state before and after them.</summary>
 /// <param name="before">Null if the trace begins with this turn.</param>
-internal sealed class NodeTurn(NodeView? before)
+internal sealed class NodeTurn(TracedNode? before)
 {
     public List<TraceStep> Steps { get; } = [];
 
-    public NodeView Before => before ?? After;
+    public TracedNode Before => before ?? After;
 
-    public NodeView After { get; set; } = null!;
+    public TracedNode After { get; set; } = null!;
 
     /// <summary>The message among the inputs, the last of several; or null.</summary>
     public TraceMessage? Input { get; set; }

@@ -79,7 +79,7 @@ internal static class TurnFacts
 
     private static NodeFact? OfLog(NodeTurn turn)
     {
-        (NodeView before, NodeView after, TraceStep first) = (turn.Before, turn.After, turn.Steps[0]);
+        (TracedNode before, TracedNode after, TraceStep first) = (turn.Before, turn.After, turn.Steps[0]);
         long different = before.FirstDifference(after);
         if (first.Event == TraceEvents.Restart)
         {

@@ -14,7 +14,7 @@ public readonly record struct CommandOptions
 }
 
 /// <summary>Sends commands of any state machine, and says what became of commands and reads.</summary>
-public static class GroupCommands
+internal static class GroupCommands
 {
     /// <summary>Sends a command, in or without a session, and waits until it is applied or the time is over.</summary>
     /// <param name="command">The state machine's command.</param>

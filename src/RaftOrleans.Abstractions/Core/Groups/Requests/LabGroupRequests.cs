@@ -39,7 +39,7 @@ public static class LabGroupRequests
 }
 
 /// <summary>Makes a certain node lead, as a person wants it.</summary>
-public static class ForcedLeader
+internal static class ForcedLeader
 {
     // A forced election can be lost: to a split vote, or because the node's log is behind and must first catch up under another leader.
     private const int MaxCampaigns = 3;

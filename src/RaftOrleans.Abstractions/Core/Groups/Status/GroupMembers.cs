@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The members of a group. A removed node keeps its last membership, so it cannot be asked itself.</summary>
-public static class GroupMembers
+internal static class GroupMembers
 {
     /// <summary>The leader's membership; without a leader the latest that a node knows; all nodes if no node knows one.</summary>
     /// <param name="nodes">All nodes of the group.</param>
@@ -83,7 +83,7 @@ internal interface IRepairableGroup
 }
 
 /// <summary>Brings back a node whose disk is lost or damaged, as a new member that gets everything from the others.</summary>
-public static class ReplacedNode
+internal static class ReplacedNode
 {
     /// <summary>Removes a node's disk and makes its next incarnation a member in its place. It can be repeated after a timeout.</summary>
     /// <param name="within">How long it may take to catch up, in the world's time.</param>

@@ -262,7 +262,7 @@ public sealed record PeerStatus(NodeId Id, long MatchIndex, long NextIndex, stri
 }
 
 /// <summary>Makes a status of a node, the same in every world.</summary>
-public static class NodeStatuses
+internal static class NodeStatuses
 {
     /// <summary>What is left of the last status of a process that has ended.</summary>
     internal static NodeStatus AfterCrash(this NodeStatus last) => last with

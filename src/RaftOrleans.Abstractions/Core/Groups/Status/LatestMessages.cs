@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The latest message of each kind on each link, at a constant cost. Nothing is recorded unless a user looks.</summary>
-public sealed class LatestMessages
+internal sealed class LatestMessages
 {
     /// <summary>How long messages are recorded after the last look at them, in the world's time.</summary>
     private static readonly TimeSpan Interest = TimeSpan.FromSeconds(5);
@@ -85,7 +85,7 @@ public enum MessageKind
 }
 
 /// <summary>Gives the purpose of messages.</summary>
-public static class MessageKinds
+internal static class MessageKinds
 {
     /// <summary>The purpose of a message.</summary>
     public static MessageKind Of(Message message) => message switch

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Lab;
 
 /// <summary>Makes lines for people of log entries, the same in every world.</summary>
-public static class LogLines
+internal static class LogLines
 {
     /// <summary>An entry as a line.</summary>
     /// <param name="machine">A state machine that knows its commands; its state does not matter.</param>

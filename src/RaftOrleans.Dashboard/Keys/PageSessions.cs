@@ -6,7 +6,7 @@ namespace RaftOrleans.Web.Dashboard;
 internal sealed record KnownSession(long Number, long Next);
 
 /// <summary>The open sessions of one group, which all browsers share. Only this gives out the numbers of their writes.</summary>
-internal sealed class ClientSessions
+internal sealed class PageSessions
 {
     private readonly Lock _lock = new();
     private readonly SortedDictionary<long, long> _next = [];
