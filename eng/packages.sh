@@ -61,7 +61,7 @@ fi
 [[ $steps == *try* ]] || exit 0
 
 version=$(<"$feed/version")
-for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Lab,RocksDb,Simulation,Storage,Testing,Verification,Host,Tool}; do
+for package in RaftOrleans RaftOrleans.{Consensus,Core,Dashboard,Lab,Library,RocksDb,Simulation,Storage,Testing,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
 done
 

@@ -1,5 +1,5 @@
 using Microsoft.JSInterop;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Browser;
 

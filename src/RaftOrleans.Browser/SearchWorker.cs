@@ -2,7 +2,8 @@ using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Versioning;
 using System.Text.Json;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Browser;
 

@@ -1,6 +1,9 @@
 <!-- The site drops the types that it never uses. All others stay whole, because JSON finds their members by reflection. -->
 <linker>
-  <assembly fullname="RaftOrleans.Abstractions">
+  <assembly fullname="RaftOrleans.Core">
+    <type fullname="RaftOrleans*" preserve="all" required="false" />
+  </assembly>
+  <assembly fullname="RaftOrleans.Library">
     <type fullname="RaftOrleans*" preserve="all" required="false" />
   </assembly>
   <assembly fullname="RaftOrleans.Lab">

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Microsoft.JSInterop;
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Browser;
 

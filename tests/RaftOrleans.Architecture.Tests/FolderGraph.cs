@@ -17,19 +17,27 @@ internal sealed partial class FolderGraph(string project, params string[] wings)
         select (Type: declaration.Groups["name"].Value, Folder: FolderOf(Repository.Relative(file).Split('/'), wings)))
         .Distinct().ToLookup(one => one.Type, one => one.Folder);
 
+    public IEnumerable<string> AllFolders => Folders.SelectMany(static folders => folders).Distinct().Order();
+
     public IEnumerable<string> WrittenTypes => _uses.Keys.Where(IsWritten);
+
+    public static IEnumerable<string> FoldersOf(string[] order) => order.SelectMany(static layer => layer.Split(' ')).Order();
 
     public static string NameOf(string type) => type.Split('.')[^1].Split('`')[0];
 
+    /// <param name="order">The folders of each layer, separated by spaces. Those of one layer may use each other.</param>
     public IEnumerable<(string User, string Lower, string Used, string Upper)> UpwardReferences(string[] order) =>
         from user in WrittenTypes
         from used in _uses[user].Where(IsWritten)
         from lower in Folders[NameOf(user)]
         from upper in Folders[NameOf(used)]
-        where Array.IndexOf(order, upper) > Array.IndexOf(order, lower)
+        where LayerOf(upper, order) > LayerOf(lower, order)
         select (NameOf(user), lower, NameOf(used), upper);
 
-    private static string FolderOf(string[] path, string[] wings) => wings.Contains(path[2]) ? $"{path[2]}/{path[3]}" : path[2];
+    private static int LayerOf(string folder, string[] order) => Array.FindIndex(order, layer => layer.Split(' ').Contains(folder));
+
+    private static string FolderOf(string[] path, string[] wings) =>
+        wings.Contains(path[2]) && path.Length > 4 ? $"{path[2]}/{path[3]}" : path[2];
 
     /// <summary>The compiler and Orleans generate their types in other namespaces.</summary>
     private static bool IsWritten(string type) => type.StartsWith("RaftOrleans.", StringComparison.Ordinal);

@@ -2,14 +2,27 @@ using System.Text.RegularExpressions;
 
 namespace RaftOrleans.Architecture.Tests;
 
-/// <summary>Each top folder of Grains uses only the folders before it.</summary>
+/// <summary>Each folder of Grains uses only those of its own layer and of the layers before it.</summary>
 [Tier(Tier.Gate)]
 public partial class FolderOrderTests
 {
     private static readonly string[] Order =
-        ["Common", "Contract", "Storage", "Links", "Node", "Client", "Membership", "Control", "Cluster", "Providers", "Backup", "Hosting"];
+    [
+        "Raft/Common Hosting/Options Hosting/Lifecycle",
+        "Raft/Contract",
+        "Raft/Storage Library/Documents Library/Serializers",
+        "Raft/Links",
+        "Raft/Node",
+        "Raft/Client Library/Locks Library/Recipes",
+        "Library/Membership Library/Founders Library/Identity Library/Versions",
+        "Raft/Control",
+        "Library/Cluster Library/Quotas",
+        "Library/Providers Library/Leases",
+        "Library/Backup",
+        "Hosting Hosting/Start Hosting/Stop Hosting/Testing",
+    ];
 
-    private static readonly FolderGraph Grains = new("RaftOrleans.Grains");
+    private static readonly FolderGraph Grains = new("RaftOrleans.Grains", "Raft", "Library", "Hosting");
 
     [Fact]
     public void The_compiled_code_has_no_reference_to_a_later_folder() => Assert.Empty(UpwardReferences(Order));
@@ -20,8 +33,8 @@ public partial class FolderOrderTests
         var written = Grains.WrittenTypes.ToList();
 
         Assert.Contains("RaftOrleans.Grains.RaftNodeGrain", written);
-        Assert.All(written, type => Assert.Contains(Assert.Single(Grains.Folders[FolderGraph.NameOf(type)]), Order));
-        Assert.Equal(Order.Order(), Grains.Folders.SelectMany(folders => folders).Distinct().Order());
+        Assert.All(written, type => Assert.Single(Grains.Folders[FolderGraph.NameOf(type)]));
+        Assert.Equal(FolderGraph.FoldersOf(Order), Grains.AllFolders);
     }
 
     [Fact]
@@ -30,13 +43,15 @@ public partial class FolderOrderTests
         var page = File.ReadAllText(Path.Combine(Repository.Top, "docs/internals/architecture.md"));
         var section = page.Split("\n## ").Single(text => text.StartsWith("The folders of Grains", StringComparison.Ordinal));
 
-        Assert.Equal(Order, TableRow().Matches(section).Select(row => row.Groups["folder"].Value));
+        Assert.Equal(
+            Order,
+            TableRow().Matches(section).Select(row => row.Groups["folders"].Value.Replace("`, `", " ", StringComparison.Ordinal)));
     }
 
     [Fact]
     public void Another_order_is_reported_with_its_types() => Assert.Contains(
-        "NodeServer in Node uses SiloLinks in Links",
-        UpwardReferences([.. Order.Select(folder => folder switch { "Links" => "Node", "Node" => "Links", _ => folder })]));
+        "NodeServer in Raft/Node uses SiloLinks in Raft/Links",
+        UpwardReferences([.. Order.Select(folder => folder switch { "Raft/Links" => "Raft/Node", "Raft/Node" => "Raft/Links", _ => folder })]));
 
     [Theory]
     [InlineData(typeof(UsesInSignature))]
@@ -53,6 +68,6 @@ public partial class FolderOrderTests
     private static IEnumerable<string> UpwardReferences(string[] order) =>
         Grains.UpwardReferences(order).Select(one => $"{one.User} in {one.Lower} uses {one.Used} in {one.Upper}");
 
-    [GeneratedRegex(@"^\| `(?<folder>\w+)` \|", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| `(?<folders>[^|]+)` \|", RegexOptions.Multiline)]
     private static partial Regex TableRow();
 }

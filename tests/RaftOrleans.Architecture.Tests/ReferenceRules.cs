@@ -2,7 +2,7 @@ namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>
 /// Which project may reference which: the table of the architecture. A project may also use what it reaches through
-/// a reference that it may have, as Grains uses the node of Consensus through Abstractions.
+/// a reference that it may have, as Grains uses the node of Consensus through Library.
 /// </summary>
 internal static class ReferenceRules
 {
@@ -14,29 +14,30 @@ internal static class ReferenceRules
         ["Storage"] = ["Consensus"],
         ["RocksDb"] = ["Storage"],
         ["Verification"] = ["Consensus"],
-        ["Abstractions"] = ["Consensus", "Storage", "Verification"],
-        ["Grains"] = ["Abstractions", "Storage"],
+        ["Core"] = ["Consensus", "Storage", "Verification"],
+        ["Library"] = ["Core"],
+        ["Grains"] = ["Library", "Storage"],
 
         // The search runs the write-ahead log itself.
-        ["Simulation"] = ["Abstractions", "Storage"],
+        ["Simulation"] = ["Library", "Storage"],
 
         // An application that shows its cluster must not get the laboratory.
-        ["ClusterDashboard"] = ["Abstractions"],
+        ["Dashboard"] = ["Library"],
         ["Lab"] = ["Simulation"],
         ["Testing"] = ["Lab", "Grains"],
-        ["Dashboard"] = ["Lab"],
+        ["Lab.Dashboard"] = ["Lab"],
 
         // Serves the dashboard to browsers.
-        ["Web"] = ["Lab", "Dashboard"],
-        ["Browser"] = ["Dashboard"],
+        ["Web"] = ["Lab", "Lab.Dashboard"],
+        ["Browser"] = ["Lab.Dashboard"],
         ["Silo"] = ["Lab", "RocksDb", "Grains", "Web"],
 
         // Only the console may reference it, so that host, browser and the tests of users do not carry it.
-        ["Search"] = ["Simulation"],
+        ["Library.Search"] = ["Simulation"],
 
         // The console speaks REST, also to a silo: then it runs the API itself. It reads data directories without a host, and runs scenarios on a
         // silo of its own.
-        ["Client"] = ["Lab", "Search", "RocksDb", "Grains", "Web"],
+        ["Client"] = ["Lab", "Library.Search", "RocksDb", "Grains", "Web"],
     };
 
     private static readonly string[] MayUseOrleans = ["Grains", "Testing", "Silo", "Client"];

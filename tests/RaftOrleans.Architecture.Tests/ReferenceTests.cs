@@ -30,16 +30,24 @@ public class ReferenceTests
         }
     }
 
+    /// <summary>They reach Library through Simulation. A reader of the laboratory can skip it only while they use none of it.</summary>
+    [Theory]
+    [InlineData("Lab")]
+    [InlineData("Lab.Dashboard")]
+    public void The_laboratory_uses_nothing_of_the_library(string project) => Assert.DoesNotContain(
+        "RaftOrleans.Library", AssemblyReferences.Of(Path.Combine(AppContext.BaseDirectory, $"RaftOrleans.{project}.dll")));
+
     [Theory]
     [InlineData("Consensus", "RaftOrleans.Lab")]
     [InlineData("Verification", "RaftOrleans.Simulation")]
+    [InlineData("Core", "RaftOrleans.Library")]
     [InlineData("Simulation", "RaftOrleans.Grains")]
     [InlineData("Lab", "RaftOrleans.Grains")]
     [InlineData("Web", "RaftOrleans.Grains")]
     [InlineData("Client", "RaftOrleans.Silo")]
-    [InlineData("Silo", "RaftOrleans.Search")]
-    [InlineData("Browser", "RaftOrleans.Search")]
-    [InlineData("Testing", "RaftOrleans.Search")]
+    [InlineData("Silo", "RaftOrleans.Library.Search")]
+    [InlineData("Browser", "RaftOrleans.Library.Search")]
+    [InlineData("Testing", "RaftOrleans.Library.Search")]
     [InlineData("Lab", "Orleans.Core")]
     [InlineData("Web", "Microsoft.Orleans.Client")]
     [InlineData("Unheard", "RaftOrleans.Consensus")]

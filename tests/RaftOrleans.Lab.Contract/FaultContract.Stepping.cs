@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using RaftOrleans.Consensus;
+using RaftOrleans.Simulation;
 using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Contract;

@@ -31,7 +31,7 @@ public sealed class ExploredBugTests
             MaxStates = 100_000,
         });
 
-        Assert.Contains(bug, Lab.KillTableDocument.Explored);
+        Assert.Contains(bug, KillTableDocument.Explored);
         Assert.Equal(ExplorationEnding.Violation, report.Ending);
         Assert.NotNull(report.Way);
         Assert.Equal((property, steps), (report.Way.Violation.Property, report.Way.Steps.Count));

@@ -162,10 +162,10 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
     private WorldCommand Command(string[] words) => words switch
     {
         ["fire", var node] => new WorldCommand.Fire(_group, Node(node).Number),
-        ["crash", var node] => Process(Node(node), Lab.ProcessAction.Crash),
-        ["restart", var node] => Process(Node(node), Lab.ProcessAction.Restart),
-        ["pause", var node] => Process(Node(node), Lab.ProcessAction.Pause),
-        ["resume", var node] => Process(Node(node), Lab.ProcessAction.Resume),
+        ["crash", var node] => Process(Node(node), ProcessAction.Crash),
+        ["restart", var node] => Process(Node(node), ProcessAction.Restart),
+        ["pause", var node] => Process(Node(node), ProcessAction.Pause),
+        ["resume", var node] => Process(Node(node), ProcessAction.Resume),
         ["campaign", var node] => new WorldCommand.Campaign(_group, Node(node).Number, false),
         ["stepdown", var node] => new WorldCommand.StepDown(_group, Node(node).Number),
         ["snapshot", var node] => new WorldCommand.TakeSnapshot(_group, Node(node).Number),
@@ -178,7 +178,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         _ => throw CommandException.Usage($"'{string.Join(' ', words)}' is not a valid command here", "'help' lists the commands"),
     };
 
-    private WorldCommand.Process Process(NodeId node, Lab.ProcessAction action) => new(_group, node.Number, action);
+    private WorldCommand.Process Process(NodeId node, ProcessAction action) => new(_group, node.Number, action);
 
     private void Each(IEnumerable<string> ids, Func<long, WorldCommand> choice)
     {

@@ -1,5 +1,3 @@
-using RaftOrleans.Web.Dashboard;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Prints events as the dashboard tells them: in order of time, without routine, and an election as one line.</summary>

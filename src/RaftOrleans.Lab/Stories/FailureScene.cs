@@ -1,5 +1,3 @@
-using RaftOrleans.Web.Dashboard;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>What a failed scenario and a failed test show of their group: its last events, and its state.</summary>

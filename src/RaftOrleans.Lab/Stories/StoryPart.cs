@@ -1,7 +1,7 @@
 using RaftOrleans.Lab;
 
 // The namespace under which it was released.
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Lab;
 
 /// <summary>
 /// A line of the story with the steps behind it. An election of five nodes takes thirty lines: as one line, it leaves the crash that

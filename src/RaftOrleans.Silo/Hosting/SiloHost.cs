@@ -1,5 +1,3 @@
-using RaftOrleans.Web.Dashboard;
-
 namespace RaftOrleans.Silo;
 
 /// <summary>Starts a world and the API over it, and runs until it is told to stop.</summary>

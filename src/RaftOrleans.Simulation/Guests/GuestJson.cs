@@ -18,7 +18,7 @@ internal static class GuestJson
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
-        Encoder = Lab.ReadableJsonEncoder.Instance,
+        Encoder = ReadableJsonEncoder.Instance,
     };
 
     private static readonly JsonSerializerOptions Short = new(Options) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };

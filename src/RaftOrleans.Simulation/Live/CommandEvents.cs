@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>The events that report a command, the same in a live run and in its repetition.</summary>
 internal static class CommandEvents

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Carries out an exact run in a simulated world that its script drives. Every call is recorded, as any other command.</summary>
 internal sealed class HeldSimulation(SimulatedLab lab, string name) : IHeldWorld

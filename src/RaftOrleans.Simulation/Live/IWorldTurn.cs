@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Gives access to the simulated world, to one caller at a time.</summary>
 internal interface IWorldTurn : IAsyncDisposable

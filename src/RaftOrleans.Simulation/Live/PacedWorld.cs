@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Runs a simulated world so that virtual time follows the wall clock times a speed, or stands still.</summary>
 internal abstract class PacedWorld : IWorldTurn

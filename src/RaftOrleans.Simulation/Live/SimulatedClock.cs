@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 internal sealed class SimulatedClock(SimulatedLab lab, PacedWorld paced) : IWorldClock
 {

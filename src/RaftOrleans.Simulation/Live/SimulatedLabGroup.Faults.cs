@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <content>Faults.</content>
 internal sealed partial class SimulatedLabGroup

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>The controls of one group of a simulated lab.</summary>
 internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)

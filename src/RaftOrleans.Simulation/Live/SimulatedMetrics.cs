@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Measures the nodes of a simulated world. Times are virtual, like all else there.</summary>
 internal sealed class SimulatedMetrics

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>A paced world on a thread of its own.</summary>
 internal sealed class ThreadedWorld : PacedWorld

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// A paced world that shares one thread with all else, as in a browser: a timer gives it short turns, and commands are done at once.

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Carries out a <see cref="WorldCommand"/>, in a live world and in the repetition of a recording alike.</summary>
 internal sealed class CommandRunner(World world, StateMachineRegistry machines)

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Recordings keep the released command of each fault that has one. A new kind of fault needs no line here.</summary>
 internal static class FaultCommands

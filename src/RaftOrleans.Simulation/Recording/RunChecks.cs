@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Checks the parts of a saved run, because users edit such files. Each method says why its part is invalid, or returns null.</summary>
 internal static class RunChecks

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// How recordings are written, made by the compiler. Otherwise the program finds it out at the first one, and a page in a browser stands still

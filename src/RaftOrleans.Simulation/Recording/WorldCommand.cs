@@ -146,23 +146,6 @@ public abstract record WorldCommand(string Group)
     internal sealed record Raw(string Group, byte[] Message) : WorldCommand(Group);
 }
 
-/// <summary>An action on a process.</summary>
-[JsonConverter(typeof(JsonStringEnumConverter<ProcessAction>))]
-internal enum ProcessAction
-{
-    /// <summary>It ends.</summary>
-    Crash,
-
-    /// <summary>It starts again from its disk.</summary>
-    Restart,
-
-    /// <summary>It is frozen.</summary>
-    Pause,
-
-    /// <summary>It goes on.</summary>
-    Resume,
-}
-
 /// <summary>A command and the moment at which it was given.</summary>
 /// <param name="AfterEvents">How many events the world had handled.</param>
 public sealed record RecordedCommand(long AfterEvents, TimeSpan At, WorldCommand Command);

@@ -146,33 +146,6 @@ public sealed record FailingRun
     }
 }
 
-/// <summary>Reads the files of runs.</summary>
-internal static class RunFiles
-{
-    /// <param name="what">What the file should be, for the message.</param>
-    /// <param name="whyNot">Says why a run is invalid, or null.</param>
-    /// <exception cref="LabException">The text is not such a file; the message says where and why.</exception>
-    public static T Parse<T>(string json, JsonSerializerOptions options, string what, Func<T, string?> whyNot)
-    {
-        try
-        {
-            JsonUnicode.Check(json);
-            T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
-            return whyNot(run) is { } problem
-                ? throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}")
-                : run;
-        }
-        catch (JsonException error)
-        {
-            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {JsonProblem.Describe(error, json)}", error);
-        }
-        catch (NotSupportedException error)
-        {
-            throw new LabException(LabFailure.Invalid, $"not a {what}: a command or another part does not say of which kind it is", error);
-        }
-    }
-}
-
 /// <summary>A run of the search that was made again, with all that a report shows.</summary>
 /// <param name="Trace">Every step of every node.</param>
 public sealed record RecordedSearchRun(FailingRun Run, SearchResult Result, IReadOnlyList<TraceStep> Trace, IReadOnlyList<NodeLog> Logs)
@@ -181,23 +154,4 @@ public sealed record RecordedSearchRun(FailingRun Run, SearchResult Result, IRea
     public LinearizabilityViolation? FindConflict() => Result.Violations is [{ Property: SafetyProperty.Linearizability }, ..]
         ? LinearizabilityChecker.Check(new OperationHistory(Result.History)).Violation
         : null;
-}
-
-/// <summary>The smallest run that shows each known bug, as the table of kills has it. They lie beside the program.</summary>
-internal static class KnownRuns
-{
-    /// <summary>The run of a broken rule.</summary>
-    /// <returns>The run; null where the program was shipped without it, or its file is none of a run.</returns>
-    public static FailingRun? Find(BrokenRule rule)
-    {
-        string path = Path.Combine(AppContext.BaseDirectory, KillTableDocument.RunsDirectory, KillTableDocument.FileName(rule));
-        try
-        {
-            return File.Exists(path) ? FailingRun.Parse(File.ReadAllText(path)) : null;
-        }
-        catch (LabException)
-        {
-            return null;
-        }
-    }
 }

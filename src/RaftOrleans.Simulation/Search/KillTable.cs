@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// For every broken rule: how many runs the search needs to find it, and the smallest such run. That is mostly luck, so the median of

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Runs a computation for which a user waits on a thread of its own, so that it blocks neither a page nor the thread pool.</summary>
 internal static class OwnThread

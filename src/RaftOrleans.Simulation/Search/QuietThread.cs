@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>Runs long computations inside a host on threads of their own with low priority, so that short work comes first.</summary>
 /// <remarks>On a busy machine they almost stand still.</remarks>

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// Runs seeds on several cores until a property is violated, or runs or time are used up. Each run is a world on one thread, so the number

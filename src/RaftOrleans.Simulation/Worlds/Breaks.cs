@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace RaftOrleans.Lab;
+namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// The breaks of a long computation, and its early end. In a browser it shares the only thread with the page, which would stand still

@@ -36,7 +36,7 @@ internal static class KeptFiles
         return
         [
             .. DirectoriesIn(files.Path, damage is null ? log.Log : null),
-            .. log.Streams.Values.Where(static disk => EarlierDisks.IsKept(disk.Name)).Select(disk => new KeptItem(
+            .. log.Streams.Values.Where(static disk => FormerDisks.IsKept(disk.Name)).Select(disk => new KeptItem(
                 disk.Name, disk.LiveBytes + BytesOf(files, log.Log!.Value, disk.Head.Snapshot), "a disk that its group does not know")),
         ];
     }
@@ -52,7 +52,7 @@ internal static class KeptFiles
         }
 
         string path = Path.Combine(data, item.Name);
-        if (EarlierDisks.IsKept(item.Name))
+        if (FormerDisks.IsKept(item.Name))
         {
             using WriteAheadLog log = WriteAheadLog.Open(data);
             await new FileNodeStorage(log, item.Name).ClearAsync();

@@ -116,12 +116,12 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     public Task ClearAsync() => ClearAsync(int.MaxValue);
 
     /// <summary>Removes the disks of the members up to <paramref name="lastOwner"/>, with those that are set aside.</summary>
-    /// <inheritdoc cref="EarlierDisks.Drop" path="/param"/>
+    /// <inheritdoc cref="FormerDisks.Drop" path="/param"/>
     internal Task ClearAsync(int lastOwner, CopyHistory? successor = null) => log.AskAsync(files =>
     {
-        foreach (StreamState disk in EarlierDisks.Of(files, stream).Where(disk => disk.Head.Owner <= lastOwner))
+        foreach (StreamState disk in FormerDisks.Of(files, stream).Where(disk => disk.Head.Owner <= lastOwner))
         {
-            Report(EarlierDisks.Drop(files, disk, successor));
+            Report(FormerDisks.Drop(files, disk, successor));
         }
 
         return true;
@@ -130,9 +130,9 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <summary>Removes the disks of lives that a command has deleted, and leaves all others as they are.</summary>
     internal Task ClearLivesAsync(long[] deleted) => log.AskAsync(files =>
     {
-        foreach (StreamState disk in EarlierDisks.Of(files, stream).Where(disk => deleted.Contains(disk.Head.Life)))
+        foreach (StreamState disk in FormerDisks.Of(files, stream).Where(disk => deleted.Contains(disk.Head.Life)))
         {
-            Report(EarlierDisks.Drop(files, disk, CopyHistory.AllOf(disk.Head.Life)));
+            Report(FormerDisks.Drop(files, disk, CopyHistory.AllOf(disk.Head.Life)));
         }
 
         return true;
@@ -141,7 +141,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <summary>Frees the name of the node from a disk of another life.</summary>
     internal Task KeepOtherLifeAsync() => log.AskAsync(files =>
     {
-        Report(Find(files) is { } disk && disk.Head.Life != Life ? EarlierDisks.Drop(files, disk, CopyHistory.AllOf(Life)) : null);
+        Report(Find(files) is { } disk && disk.Head.Life != Life ? FormerDisks.Drop(files, disk, CopyHistory.AllOf(Life)) : null);
         return true;
     });
 
@@ -165,7 +165,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     });
 
     /// <summary>Reads the disk of this very member, also if a later one has set it aside.</summary>
-    internal Task<PersistentState> ReadOwnAsync() => ReadAsync(files => Array.Find(EarlierDisks.Of(files, stream), disk => disk.Head.Owner == owner));
+    internal Task<PersistentState> ReadOwnAsync() => ReadAsync(files => Array.Find(FormerDisks.Of(files, stream), disk => disk.Head.Owner == owner));
 
     /// <summary>The stored snapshot from the node's memory; null if the node does not run or has a newer one, which it is about to store.</summary>
     internal Snapshot? CopyOfStoredSnapshot() => LatestSnapshot?.Invoke() is { } latest && latest.Last == _stored?.Value ? latest : null;
@@ -225,7 +225,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         {
             if (state is not null)
             {
-                Report(EarlierDisks.SetAside(files, state));
+                Report(FormerDisks.SetAside(files, state));
             }
 
             files.Stage(new StreamChange(stream, new StreamHead(incarnation, owner, default, default, 0, null, Life)) { IsWhole = true });

@@ -12,10 +12,10 @@ internal sealed record NodeRemains(string Name, string Place)
     public int Owner { get; init; }
 
     /// <summary>The path by which an operator names it.</summary>
-    public string Source { get; init; } = Name == EarlierDisks.NodeOf(Name) ? Place : Path.GetFullPath(Name, Place);
+    public string Source { get; init; } = Name == FormerDisks.NodeOf(Name) ? Place : Path.GetFullPath(Name, Place);
 
     /// <summary>Null for a stream that is no disk of a node.</summary>
-    public string? Group => EarlierDisks.NodeOf(Name) is var node && node.LastIndexOf('/') is > 0 and var end ? node[..end] : null;
+    public string? Group => FormerDisks.NodeOf(Name) is var node && node.LastIndexOf('/') is > 0 and var end ? node[..end] : null;
 
     /// <summary>The whole disk if its directory has no damage; otherwise null.</summary>
     public PersistentState? Intact { get; private init; }

@@ -69,7 +69,7 @@ internal static class HistoryReader
 
         try
         {
-            return EventHistory.Create(EventReader.Read(new string('\n', (int)linesSkipped) + TextFile.Decode(window.Unread)));
+            return HistoryOfEvents.Create(EventReader.Read(new string('\n', (int)linesSkipped) + TextFile.Decode(window.Unread)));
         }
         catch (TextFormatException e)
         {

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Net.Http.Headers;
 
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Web;
 
 /// <summary>Serves what browsers load for the dashboard, and the script that connects its pages with this server.</summary>
 internal static class AssetRoutes

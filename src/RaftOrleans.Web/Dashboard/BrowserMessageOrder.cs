@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Components.Server.Circuits;
 
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Web;
 
 /// <summary>Handles the messages of a browser that shows the dashboard in the order in which it has sent them.</summary>
 /// <remarks>

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Reflection;
 using System.Security.Cryptography;
 
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Web;
 
 /// <summary>A style, script or font for browsers. It lies in the assembly, so it needs no folder and no other host.</summary>
 internal sealed class EmbeddedAsset

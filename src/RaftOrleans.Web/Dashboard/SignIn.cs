@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Net.Http.Headers;
 
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Web;
 
 /// <summary>The page where users enter the access token, because a browser cannot send it as a header with a typed address.</summary>
 internal static class SignIn

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Net.Http.Headers;
 
-namespace RaftOrleans.Web.Dashboard;
+namespace RaftOrleans.Web;
 
 /// <summary>Serves the laboratory that runs in the browser: a folder of files, which were packed when the site was published.</summary>
 internal static class SiteRoutes

@@ -1,7 +1,6 @@
 using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web;
 

@@ -4,7 +4,6 @@ using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 using Microsoft.Net.Http.Headers;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 using Variants;
 
 namespace RaftOrleans.Client.Tests;

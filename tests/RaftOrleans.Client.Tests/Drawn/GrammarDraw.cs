@@ -118,7 +118,7 @@ internal sealed class GrammarDraw(long seed)
         _ => ValueOf(field.Shape, depth),
     };
 
-    private string ValueOf(Shape shape, int depth) => shape switch
+    private string ValueOf(YamlShape shape, int depth) => shape switch
     {
         YamlMapShape map => MapOf(map, map.Choice is [] ? null : Pick(map.Choice), depth),
         YamlEitherShape either => ValueOf(Pick(either.Shapes), depth),

@@ -9,7 +9,7 @@ using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
 using RaftOrleans.Verification;
 using RaftOrleans.Web;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 

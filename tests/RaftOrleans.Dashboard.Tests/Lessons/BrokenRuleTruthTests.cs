@@ -1,6 +1,6 @@
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 

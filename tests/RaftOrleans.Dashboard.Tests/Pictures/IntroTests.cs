@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 

@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 

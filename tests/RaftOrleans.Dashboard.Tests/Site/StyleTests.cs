@@ -9,7 +9,7 @@ public sealed class StyleTests
     [Fact]
     public void Styles_have_signs_and_no_escapes()
     {
-        string[] styles = Directory.GetFiles(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../../src/RaftOrleans.Dashboard"), "*.css", SearchOption.AllDirectories);
+        string[] styles = Directory.GetFiles(Path.Combine(Path.GetDirectoryName(ThisFile())!, "../../../src/RaftOrleans.Lab.Dashboard"), "*.css", SearchOption.AllDirectories);
         Assert.NotEmpty(styles);
         Assert.All(styles, static style => Assert.DoesNotContain('\\', File.ReadAllText(style)));
     }

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 using Xunit.Abstractions;
 
 namespace RaftOrleans.Dashboard.Tests;

@@ -1,6 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 

@@ -1,6 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using static RaftOrleans.Simulation.HandlerRun;
+using static RaftOrleans.Library.Search.HandlerRun;
 
 namespace RaftOrleans.Simulation.Tests;
 

@@ -1,5 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab.Contract;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests;
 

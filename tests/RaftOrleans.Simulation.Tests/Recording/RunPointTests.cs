@@ -1,4 +1,5 @@
 using RaftOrleans.Consensus;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests;
 

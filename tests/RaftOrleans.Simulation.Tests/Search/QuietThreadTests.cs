@@ -1,4 +1,5 @@
 using System.Globalization;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests;
 

@@ -1,4 +1,5 @@
 using RaftOrleans.Lab;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.SystemTests;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Verification;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

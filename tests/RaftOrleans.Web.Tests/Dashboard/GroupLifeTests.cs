@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Verification;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

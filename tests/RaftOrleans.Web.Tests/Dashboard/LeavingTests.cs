@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.JSInterop;
 using NSubstitute;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

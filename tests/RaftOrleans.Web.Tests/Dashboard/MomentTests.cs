@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Web.Tests;
 

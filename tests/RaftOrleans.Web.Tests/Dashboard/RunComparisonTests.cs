@@ -1,7 +1,8 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 using RaftOrleans.Verification;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Text;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.JSInterop;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Web.Tests;
 

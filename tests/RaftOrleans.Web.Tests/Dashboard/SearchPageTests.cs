@@ -3,7 +3,7 @@ using NSubstitute;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

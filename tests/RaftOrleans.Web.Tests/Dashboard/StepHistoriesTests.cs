@@ -1,8 +1,9 @@
 using Microsoft.AspNetCore.Components;
 using NSubstitute;
 using RaftOrleans.Lab;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 using RaftOrleans.Verification;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -3,7 +3,7 @@ using Microsoft.JSInterop;
 using NSubstitute;
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -1,4 +1,4 @@
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

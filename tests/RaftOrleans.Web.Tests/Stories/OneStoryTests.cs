@@ -1,6 +1,6 @@
 using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
-using RaftOrleans.Web.Dashboard;
+using RaftOrleans.Lab.Dashboard;
 using Xunit.Abstractions;
 
 namespace RaftOrleans.Web.Tests;

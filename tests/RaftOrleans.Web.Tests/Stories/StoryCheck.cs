@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 using RaftOrleans.Verification;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

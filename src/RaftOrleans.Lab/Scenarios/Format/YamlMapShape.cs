@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RaftOrleans.Lab;
 
 /// <param name="Meaning">Its meaning; editors show it.</param>
-internal sealed record YamlMapField(string Name, Shape Shape, string Meaning, bool IsRequired = false)
+internal sealed record YamlMapField(string Name, YamlShape Shape, string Meaning, bool IsRequired = false)
 {
     /// <summary>The name that the paper or the console has for the same thing, or null.</summary>
     public string? Alias { get; init; }
@@ -12,7 +12,7 @@ internal sealed record YamlMapField(string Name, Shape Shape, string Meaning, bo
         key.Equals(Name, StringComparison.OrdinalIgnoreCase) || key.Equals(Alias, StringComparison.OrdinalIgnoreCase);
 }
 
-internal sealed class YamlMapShape : Shape
+internal sealed class YamlMapShape : YamlShape
 {
     private readonly string _name;
     private readonly IReadOnlyList<YamlMapField> _fields;

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RaftOrleans.Lab;
 
 /// <summary>The allowed form of a part of a scenario file. Reader and JSON schema share these shapes, so they cannot disagree.</summary>
-internal abstract class Shape
+internal abstract class YamlShape
 {
     /// <summary>Describes the allowed form, to follow 'it must be'.</summary>
     public abstract string Allowed { get; }
@@ -58,7 +58,7 @@ internal sealed record YamlPlace(ScenarioProblems Problems, string Path = "", Ya
 }
 
 /// <summary>A shape that contains itself, as a step contains steps.</summary>
-internal sealed class YamlNestedShape(Func<Shape> shape) : Shape
+internal sealed class YamlNestedShape(Func<YamlShape> shape) : YamlShape
 {
     public override string Allowed => shape().Allowed;
 
@@ -70,7 +70,7 @@ internal sealed class YamlNestedShape(Func<Shape> shape) : Shape
 }
 
 /// <summary>Any value. Whether the key-value store takes it is found where the command is made.</summary>
-internal sealed class YamlJsonShape : Shape
+internal sealed class YamlJsonShape : YamlShape
 {
     public override string Allowed => "any value";
 
@@ -81,9 +81,9 @@ internal sealed class YamlJsonShape : Shape
 
 /// <summary>One of several shapes of different forms, such as a word or a mapping.</summary>
 /// <param name="shapes">The shapes, no two of which fit the same item.</param>
-internal sealed class YamlEitherShape(params Shape[] shapes) : Shape
+internal sealed class YamlEitherShape(params YamlShape[] shapes) : YamlShape
 {
-    public IReadOnlyList<Shape> Shapes => shapes;
+    public IReadOnlyList<YamlShape> Shapes => shapes;
 
     public override string Allowed => string.Join(", or ", shapes.Select(shape => shape.Allowed));
 
@@ -96,9 +96,9 @@ internal sealed class YamlEitherShape(params Shape[] shapes) : Shape
     protected override YamlItem? ReadInside(YamlItem item, YamlPlace place) => shapes.First(shape => shape.Fits(item)).Read(item, place);
 }
 
-internal sealed class YamlListShape(string what, Shape item, int most) : Shape
+internal sealed class YamlListShape(string what, YamlShape item, int most) : YamlShape
 {
-    public Shape Item => item;
+    public YamlShape Item => item;
 
     /// <summary>The fewest items.</summary>
     public int Least { get; init; } = 1;
@@ -132,9 +132,9 @@ internal sealed class YamlListShape(string what, Shape item, int most) : Shape
 }
 
 /// <summary>A mapping whose keys the author chooses.</summary>
-internal sealed class YamlTableShape(YamlTextShape key, Shape value, int most) : Shape
+internal sealed class YamlTableShape(YamlTextShape key, YamlShape value, int most) : YamlShape
 {
-    public (Shape Key, Shape Value) Entry => (key, value);
+    public (YamlShape Key, YamlShape Value) Entry => (key, value);
 
     public override string Allowed => $"a mapping of 1 to {most} entries";
 

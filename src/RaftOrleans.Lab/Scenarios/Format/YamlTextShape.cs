@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>A single value, such as a word, a number or a time.</summary>
 /// <param name="read">Returns the standard spelling of a text, or null if the text is invalid.</param>
-internal sealed class YamlTextShape(string allowed, Func<string, string?> read, Func<JsonObject> schema) : Shape
+internal sealed class YamlTextShape(string allowed, Func<string, string?> read, Func<JsonObject> schema) : YamlShape
 {
     private const string Digits = "[0-9]*\\.?[0-9]+";
     private const string GroupedDigits = "[1-9][0-9]{0,2}(,[0-9]{3})+";

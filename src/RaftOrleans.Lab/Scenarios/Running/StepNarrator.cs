@@ -1,5 +1,3 @@
-using RaftOrleans.Web.Dashboard;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>Adds to each finished step what a reader is told of it: the author's text as far as it is true, or the run's own.</summary>

@@ -1,5 +1,5 @@
-using static RaftOrleans.Lab.NetworkFault;
-using static RaftOrleans.Lab.ProcessFault;
+using static RaftOrleans.Core.NetworkFault;
+using static RaftOrleans.Core.ProcessFault;
 
 namespace RaftOrleans.Lab;
 

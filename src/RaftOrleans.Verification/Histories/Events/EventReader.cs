@@ -133,7 +133,7 @@ internal static partial class EventReader
                 {
                     ["process"] = long.TryParse(match.Groups["process"].ValueSpan, CultureInfo.InvariantCulture, out long process)
                         ? process
-                        : throw EventHistory.Wrong(line, "process", JsonProblem.Field(match.Groups["process"].Value, "an integer of 64 bits")),
+                        : throw HistoryOfEvents.Wrong(line, "process", JsonProblem.Field(match.Groups["process"].Value, "an integer of 64 bits")),
                     ["type"] = match.Groups["type"].Value,
                     ["f"] = match.Groups["f"].Value,
                     ["value"] = new EdnReader(match.Groups["value"].Value, line) is var value && value.MoveToValue() ? value.Read() : null,

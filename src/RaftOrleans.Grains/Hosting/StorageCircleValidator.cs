@@ -1,0 +1,27 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.GrainDirectory;
+using Orleans.Providers;
+using Orleans.Runtime.GrainDirectory;
+using Orleans.Runtime.Hosting;
+using Orleans.Serialization.Serializers;
+using Orleans.Storage;
+using RaftOrleans.Grains;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Stops a silo whose Raft groups would keep their own records in a storage that consists of Raft groups.</summary>
+internal sealed class StorageCircleValidator(string storage, IOptions<RaftGrainsOptions> options) : IConfigurationValidator
+{
+    public void ValidateConfiguration()
+    {
+        if (options.Value.StorageProvider == storage)
+        {
+            throw new OrleansConfigurationException(
+                $"{nameof(RaftGrainsOptions.StorageProvider)} is '{storage}', a grain storage in Raft groups, but it holds the records of these groups;"
+                + $" it must be a storage of another kind, or '{RaftGrainsOptions.MemoryProvider}', the default");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>What a method does with the fields of its class, also in its lambdas and in the methods that it calls.</summary>
+internal sealed class MethodEffect
+{
+    private static readonly string[] Additions =
+        ["Add", "AddRange", "AddLast", "AddOrUpdate", "Append", "Enqueue", "GetOrAdd", "Insert", "Push", "set_Item", "TryAdd", "UnionWith"];
+
+    private readonly List<(OpCode Code, MemberInfo Member)> _uses = [];
+
+    public MethodEffect(MethodInfo method)
+    {
+        Method = method;
+        HashSet<MethodBase> reached = [method];
+        for (Queue<MethodBase> open = new(reached); open.TryDequeue(out MethodBase? next);)
+        {
+            (OpCode Code, MemberInfo Member)[] uses = [.. MethodCode.Uses(next)];
+            _uses.AddRange(uses);
+            IEnumerable<MethodBase> called = uses.Select(static use => use.Member).OfType<MethodInfo>().Concat(BodyOf(next));
+            called.Where(one => IsWithin(one.DeclaringType, method.DeclaringType) && reached.Add(DefinitionOf(one)))
+                .ToList().ForEach(open.Enqueue);
+        }
+    }
+
+    public MethodInfo Method { get; }
+
+    public bool Answers => Method.ReturnType != typeof(void) && Method.ReturnType != typeof(Task) && Method.ReturnType != typeof(ValueTask);
+
+    public bool Uses(FieldInfo field) => _uses.Exists(use => use.Member.HasSameMetadataDefinitionAs(field));
+
+    /// <summary>Whether it assigns the field, or takes a reference with which it could.</summary>
+    public bool Sets(FieldInfo field) => _uses.Exists(use => use.Member.HasSameMetadataDefinitionAs(field) && use.Code != OpCodes.Ldfld);
+
+    public bool Assigns(FieldInfo field) => _uses.Exists(use => use.Member.HasSameMetadataDefinitionAs(field) && use.Code == OpCodes.Stfld);
+
+    /// <summary>Whether it sets the field, or uses it and adds to a collection of its kind. That may be a copy.</summary>
+    public bool Fills(FieldInfo field) => Sets(field) || (Uses(field) && _uses.Exists(use =>
+        Additions.Contains(use.Member.Name) && IsKindOf(field.FieldType, use.Member.DeclaringType!)));
+
+    /// <summary>The compiler moves the code of an iterator or an async method into a class of its own.</summary>
+    private static MethodInfo[] BodyOf(MethodBase method) => method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType
+        .GetMethods(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) ?? [];
+
+    /// <summary>A generic method that calls itself could otherwise have endless instances.</summary>
+    private static MethodBase DefinitionOf(MethodBase method) => method.Module.ResolveMethod(method.MetadataToken)!;
+
+    private static bool IsWithin(Type? type, Type? owner) => type is not null && owner is not null && !FormCatalog.IsPlatform(owner)
+        && (type.HasSameMetadataDefinitionAs(owner) || IsWithin(type.DeclaringType, owner) || IsWithin(type, owner.BaseType));
+
+    private static bool IsKindOf(Type? type, Type kind) => type is not null
+        && (type.GetInterfaces().Append(type).Any(kind.HasSameMetadataDefinitionAs) || IsKindOf(type.BaseType, kind));
+}

@@ -1,0 +1,51 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace RaftOrleans.Simulation;
+
+/// <summary>Reads the files of runs.</summary>
+internal static class RunFiles
+{
+    /// <param name="what">What the file should be, for the message.</param>
+    /// <param name="whyNot">Says why a run is invalid, or null.</param>
+    /// <exception cref="LabException">The text is not such a file; the message says where and why.</exception>
+    public static T Parse<T>(string json, JsonSerializerOptions options, string what, Func<T, string?> whyNot)
+    {
+        try
+        {
+            JsonUnicode.Check(json);
+            T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
+            return whyNot(run) is { } problem
+                ? throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}")
+                : run;
+        }
+        catch (JsonException error)
+        {
+            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {JsonProblem.Describe(error, json)}", error);
+        }
+        catch (NotSupportedException error)
+        {
+            throw new LabException(LabFailure.Invalid, $"not a {what}: a command or another part does not say of which kind it is", error);
+        }
+    }
+}
+
+/// <summary>The smallest run that shows each known bug, as the table of kills has it. They lie beside the program.</summary>
+internal static class KnownRuns
+{
+    /// <summary>The run of a broken rule.</summary>
+    /// <returns>The run; null where the program was shipped without it, or its file is none of a run.</returns>
+    public static FailingRun? Find(BrokenRule rule)
+    {
+        string path = Path.Combine(AppContext.BaseDirectory, KillTableDocument.RunsDirectory, KillTableDocument.FileName(rule));
+        try
+        {
+            return File.Exists(path) ? FailingRun.Parse(File.ReadAllText(path)) : null;
+        }
+        catch (LabException)
+        {
+            return null;
+        }
+    }
+}
