@@ -266,14 +266,8 @@ public partial class RaftNode
     /// <summary>Whether <see cref="NodeOutput.Trace"/> is filled.</summary>
     public bool IsTracing { get; set; }
 
-    /// <summary>Where the node asks for the rules that the first releases lacked. The simulator replaces them to repeat a run of those.</summary>
+    /// <summary>Where the node asks for the rules that earlier releases lacked. The simulator replaces them to repeat a run of those.</summary>
     internal SafetyRules LaterRules { get; set; }
-
-    /// <summary>Whether it ignores <see cref="RaftOptions.FollowerReads"/>, to repeat a run that version 0.1.0 has saved.</summary>
-    internal bool ReadsAsBefore { get; set; }
-
-    /// <summary>Whether rounds of earlier terms count, to repeat a run that version 0.5.0 or an earlier one has saved.</summary>
-    internal bool CountsOldRounds { get; set; }
 
     /// <summary>What a leader knows of the other members, for checks from outside.</summary>
     internal ReadOnlySpan<Progress> Peers => _peers;

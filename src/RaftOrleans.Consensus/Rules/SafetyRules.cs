@@ -331,6 +331,12 @@ public class SafetyRules
     /// <summary>Whether a follower stands as soon as voters listen, if its host knows that the leader is gone.</summary>
     internal virtual bool HurriesWithoutLeader() => true;
 
+    /// <summary>Whether <see cref="RaftOptions.FollowerReads"/> has an effect.</summary>
+    internal virtual bool HasFollowerReads() => true;
+
+    /// <summary>Whether the rejection of a message from an earlier term confirms no round. Otherwise a read can be stale.</summary>
+    internal virtual bool IgnoresOldRounds() => true;
+
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,
     /// 'Rules for Servers'). Otherwise a candidate that cannot win would keep others from standing.

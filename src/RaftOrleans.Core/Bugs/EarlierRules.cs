@@ -1,7 +1,7 @@
 namespace RaftOrleans.Core;
 
 /// <summary>A leader stamps entries with its own clock, so sessions depend on how far the clocks of the nodes differ.</summary>
-internal class StampsOwnClock : SafetyRules
+internal sealed class StampsOwnClock : SafetyRules
 {
     internal override TimeSpan FirstTimestamp(TimeSpan latest, TimeSpan ownClock, bool hasSessions) => ownClock;
 }
@@ -18,16 +18,28 @@ internal sealed class FillsLinks : HostDuties
     internal override bool PacesLinks() => false;
 }
 
-/// <summary>The node of the first releases: it stamps its own clock and floods followers. A run that one of them saved repeats only with these rules.</summary>
-internal sealed class EarlierRules : StampsOwnClock
+/// <summary>The node of a release before 0.6.0. A run that such a release has saved repeats only with its rules.</summary>
+/// <param name="revision">That of the saved world: 0 for the first builds, 1 for 0.1.0, and 2 up to 0.5.0.</param>
+/// <param name="planted">The rules of the run, which may have a known bug.</param>
+internal sealed class EarlierRules(int revision, SafetyRules planted) : SafetyRules
 {
-    public static EarlierRules Instance { get; } = new();
+    /// <summary>The first revision with today's node.</summary>
+    public const int PresentRevision = 3;
 
-    internal override bool MaySendAgain(long bytes, long sentBefore) => true;
+    private bool IsFirst => revision == 0;
 
-    internal override bool SendsHeartbeatsBesidePieces() => false;
+    internal override TimeSpan FirstTimestamp(TimeSpan latest, TimeSpan ownClock, bool hasSessions) =>
+        IsFirst ? ownClock : planted.FirstTimestamp(latest, ownClock, hasSessions);
 
-    internal override bool WaitsForSlowVotes() => false;
+    internal override bool MaySendAgain(long bytes, long sentBefore) => IsFirst || planted.MaySendAgain(bytes, sentBefore);
 
-    internal override bool HurriesWithoutLeader() => false;
+    internal override bool SendsHeartbeatsBesidePieces() => !IsFirst && planted.SendsHeartbeatsBesidePieces();
+
+    internal override bool WaitsForSlowVotes() => !IsFirst && planted.WaitsForSlowVotes();
+
+    internal override bool HurriesWithoutLeader() => !IsFirst && planted.HurriesWithoutLeader();
+
+    internal override bool HasFollowerReads() => revision >= 2;
+
+    internal override bool IgnoresOldRounds() => false;
 }

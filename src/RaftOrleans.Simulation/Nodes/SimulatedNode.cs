@@ -218,11 +218,9 @@ public sealed partial class SimulatedNode
     /// <summary>A saved run repeats with the behaviour of the version that has saved it.</summary>
     private void ApplyRevision(RaftNode core)
     {
-        int revision = _world.Options.Revision;
-        (core.ReadsAsBefore, core.CountsOldRounds) = (revision < 2, revision < 3);
-        if (revision == 0)
+        if (_world.Options.Revision < EarlierRules.PresentRevision)
         {
-            core.LaterRules = EarlierRules.Instance;
+            core.LaterRules = new EarlierRules(_world.Options.Revision, core.LaterRules);
         }
     }
 

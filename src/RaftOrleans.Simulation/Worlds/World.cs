@@ -251,7 +251,7 @@ public sealed record WorldOptions : IJsonOnDeserializing
     internal NarrowLinks? NarrowLinks { get; init; }
 
     /// <summary>
-    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 without <see cref="RaftOptions.FollowerReads"/>,
+    /// The behaviour of the nodes: 0 for the first builds, 1 without <see cref="RaftOptions.FollowerReads"/>,
     /// 2 with rounds of earlier terms and without the <see cref="GroupAudit"/>, 3 without a failover in the calm phase and without the
     /// <see cref="RemovedNodeStopper"/>, 4 for today's. A saved run names it, so that it repeats in later versions.
     /// </summary>
