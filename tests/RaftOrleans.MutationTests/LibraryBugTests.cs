@@ -1,4 +1,3 @@
-using RaftOrleans.Lab;
 using RaftOrleans.Simulation;
 using Xunit.Abstractions;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <content>For callers that hold something in a session, and have work of their own in the background.</content>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <content>The calls of <see cref="IRaftGroup"/>. They return the outcome instead of throwing, and can address one node.</content>

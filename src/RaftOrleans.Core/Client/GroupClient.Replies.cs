@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <content>From a node's reply to the caller, or back into the queue.</content>

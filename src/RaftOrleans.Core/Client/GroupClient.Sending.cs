@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <content>From a caller to the transport: queues, batches and the window.</content>

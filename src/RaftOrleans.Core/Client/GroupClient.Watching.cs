@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <content>Waiting for a change without polling: the leader holds a read until its next entry is applied.</content>

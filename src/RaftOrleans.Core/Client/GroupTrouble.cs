@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Explains why a group does not answer, for timeouts and health checks.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Carries the calls of a <see cref="GroupClient"/> to the nodes of one group. It neither retries nor limits time.</summary>

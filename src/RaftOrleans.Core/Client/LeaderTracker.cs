@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Which node leads and how to reach it, as far as a client knows. Its client's lock guards it.</summary>

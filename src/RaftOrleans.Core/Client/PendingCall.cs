@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Core;
 
 /// <summary>A command, request or query from its submission until its caller has the answer. Its client's lock guards it.</summary>

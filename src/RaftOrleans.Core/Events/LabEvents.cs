@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Makes events out of what happens in a world, with the same words in every world.</summary>

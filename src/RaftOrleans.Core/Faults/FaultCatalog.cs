@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using static RaftOrleans.Simulation.FaultKinds;
 
 namespace RaftOrleans.Core;
@@ -85,3 +84,13 @@ internal static class FaultCatalog
 /// <param name="Coverage">Whether Raft promises to survive it.</param>
 /// <param name="Reason">Why it is within the model, or what is lost beyond it.</param>
 internal sealed record FaultDescription(FaultKinds Kind, string Name, FaultCoverage Coverage, string Meaning, string Reason);
+
+/// <summary>Whether a fault belongs to what Raft is made for.</summary>
+internal enum FaultCoverage
+{
+    /// <summary>Raft stays safe under it (paper, section 2, and section 5 for crashes).</summary>
+    Covered,
+
+    /// <summary>Raft promises nothing here; a laboratory can only show what happens.</summary>
+    Beyond,
+}

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Draws times with comparisons and square roots only: a logarithm differs between machines, and then so would the runs.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Which links a shape of a partition cuts.</summary>

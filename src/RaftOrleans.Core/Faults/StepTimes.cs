@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>How long a slow process may take for an input.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans;
 
 /// <summary>One group, as its clients use it. Nothing here can break it; <see cref="ILabGroup"/> adds the faults of a laboratory.</summary>

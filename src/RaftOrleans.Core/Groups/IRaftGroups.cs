@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans;
 
 /// <summary>The groups of a cluster, for programs that use them: whoever has only this cannot cause faults.</summary>

@@ -1,7 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>The stepping of a world that runs by itself: every method fails with that reason.</summary>

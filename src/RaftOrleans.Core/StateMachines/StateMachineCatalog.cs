@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace RaftOrleans.Core;
 
 /// <summary>The catalog where the code of the state machines is at hand.</summary>

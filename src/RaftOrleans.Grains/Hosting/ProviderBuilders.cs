@@ -4,7 +4,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.GrainDirectory;
 using Orleans.Providers;
-using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(ProviderBuilders.Type, "GrainStorage", "Silo", typeof(GrainStorageBuilder))]
 [assembly: RegisterProvider(ProviderBuilders.Type, "GrainDirectory", "Silo", typeof(GrainDirectoryBuilder))]

@@ -1,5 +1,3 @@
-using RaftOrleans.Grains;
-
 namespace RaftOrleans;
 
 /// <summary>For the grain call filters of an application.</summary>

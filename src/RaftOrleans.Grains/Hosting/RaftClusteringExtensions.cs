@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 

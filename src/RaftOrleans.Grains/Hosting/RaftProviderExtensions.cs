@@ -8,7 +8,6 @@ using Orleans.Runtime.GrainDirectory;
 using Orleans.Runtime.Hosting;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 

@@ -1,14 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Orleans.GrainDirectory;
-using Orleans.Providers;
-using Orleans.Runtime.GrainDirectory;
-using Orleans.Runtime.Hosting;
-using Orleans.Serialization.Serializers;
-using Orleans.Storage;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans.Grains;
 

@@ -61,7 +61,7 @@ public sealed class Lesson
     internal IReadOnlyList<string> Faults => field ??= RunFaults.Count(_trace);
 
     /// <summary>Explains a scenario that was run in the simulated world with <see cref="ScenarioRunOptions.RecordsAll"/>.</summary>
-    public static Lesson Of(Scenario scenario, ScenarioResult result)
+    internal static Lesson Of(Scenario scenario, ScenarioResult result)
     {
         (IReadOnlyList<LessonMoment> moments, int start) = LessonBuilder.Build(scenario, result);
         LessonMoment[] shown = [.. moments.Take(MostMoments)];

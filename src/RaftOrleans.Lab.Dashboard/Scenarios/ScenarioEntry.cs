@@ -3,13 +3,19 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Lab.Dashboard;
 
 /// <summary>A scenario in the list.</summary>
-/// <param name="Number">Its number in the list, as in <c>raft menu</c>.</param>
-public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
+public sealed partial record ScenarioEntry
 {
     private const int PatienceMs = 1_000;
 
+    internal ScenarioEntry(string number, Scenario scenario) => (Number, Scenario, Lesson) = (number, scenario, Paragraphs(scenario));
+
+    /// <summary>Its number in the list, as in <c>raft menu</c>.</summary>
+    public string Number { get; }
+
+    internal Scenario Scenario { get; }
+
     /// <summary>The paragraphs of the lesson, without the line ends of the file.</summary>
-    public IReadOnlyList<string> Lesson { get; } = Paragraphs(Scenario);
+    public IReadOnlyList<string> Lesson { get; }
 
     /// <summary>The learner's question that it answers, or null.</summary>
     internal string? Question { get; init; }
@@ -31,7 +37,7 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
     ];
 
     /// <summary>Its faults that Raft does not promise to survive.</summary>
-    public IEnumerable<ScenarioFault> Beyond => Scenario.Model.Where(static fault => fault.Value == FaultCoverage.Beyond).Select(static fault => fault.Key);
+    internal IEnumerable<ScenarioFault> Beyond => Scenario.Model.Where(static fault => fault.Value == FaultCoverage.Beyond).Select(static fault => fault.Key);
 
     /// <summary>Whether it contains all words; a number means its own or that of a section.</summary>
     public bool Matches(string words)

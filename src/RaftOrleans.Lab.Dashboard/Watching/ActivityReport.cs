@@ -9,12 +9,12 @@ public sealed record ActivityReport
     public TimeSpan Time { get; init; }
 
     /// <summary>All properties that can be judged.</summary>
-    public IReadOnlyList<PropertyCheck> Checks { get; init; } = [];
+    internal IReadOnlyList<PropertyCheck> Checks { get; init; } = [];
 
     /// <summary>Whether a judge sees all nodes after every step.</summary>
     public bool IsExact { get; init; }
 
-    public ClientHistory Clients { get; init; } = ClientHistory.Empty;
+    internal ClientHistory Clients { get; init; } = ClientHistory.Empty;
 
     /// <summary>The last two minutes, oldest first.</summary>
     public IReadOnlyList<LatencyPoint> Latencies { get; init; } = [];
@@ -25,7 +25,7 @@ public sealed record ActivityReport
     /// <inheritdoc cref="GroupStatus.Life"/>
     internal long Life { get; init; }
 
-    public PropertyCheck? FirstViolation => Checks.Where(check => check.Violation is not null).MinBy(check => check.Violation!.Time);
+    internal PropertyCheck? FirstViolation => Checks.Where(check => check.Violation is not null).MinBy(check => check.Violation!.Time);
 }
 
 /// <summary>Latency of the dashboard's clients between two looks, in milliseconds; null if none was answered.</summary>

@@ -32,7 +32,7 @@ public sealed class GroupActivity
         _life = new ActiveLife(lab, _group);
     }
 
-    public LiveClients Clients => _life.Clients;
+    internal LiveClients Clients => _life.Clients;
 
     public ActivityReport Latest => _life.Report;
 

@@ -160,7 +160,7 @@ internal sealed class ClientLoad
     }
 }
 
-public sealed record LoadOptions
+internal sealed record LoadOptions
 {
     /// <summary>How many clients; 1 to 50, default 10. Each waits for its answer before the next operation.</summary>
     public int Clients { get; init; } = 10;

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Clients of a running group whose operations are recorded and judged: manual ones and a load. Memory is bounded.</summary>
-public sealed class LiveClients(ILab lab, ILabGroup group)
+internal sealed class LiveClients(ILab lab, ILabGroup group)
 {
     /// <summary>The client number of manual operations; those of the load are 1, 2, 3, ...</summary>
     public const long ByHand = 0;
@@ -163,13 +163,13 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
 }
 
 /// <param name="Value">Of a read: the value as JSON; null for an absent key or no answer.</param>
-public sealed record ClientAnswer(OperationOutcome Outcome, string Words, string? Value = null);
+internal sealed record ClientAnswer(OperationOutcome Outcome, string Words, string? Value = null);
 
 /// <summary>The latest operations of the <see cref="LiveClients"/>, and whether they are linearizable.</summary>
 /// <param name="Operations">The latest operations, in the order of their calls; times are ticks of the world's time.</param>
 /// <param name="Orders">Orders that explain the answers, key by key: where each operation took effect.</param>
 /// <param name="Failing">The smallest part that no order explains; empty where there is none.</param>
-public sealed record ClientHistory(
+internal sealed record ClientHistory(
     IReadOnlyList<Operation> Operations,
     IReadOnlyList<KeyOrder> Orders,
     IReadOnlyList<Operation> Failing,

@@ -142,10 +142,10 @@ internal sealed class SafetyWatch(ILabGroup group)
 /// <summary>The check of one property of a running group.</summary>
 /// <param name="Basis">The evidence, in a sentence without a full stop.</param>
 /// <param name="Violation">The first two facts that conflict; null where it is not violated.</param>
-public sealed record PropertyCheck(SafetyProperty Property, CheckState State, string Basis, Violation? Violation = null);
+internal sealed record PropertyCheck(SafetyProperty Property, CheckState State, string Basis, Violation? Violation = null);
 
 /// <summary>The state of a property that must always hold.</summary>
-public enum CheckState
+internal enum CheckState
 {
     /// <summary>Nothing speaks for it yet, or too much went unseen. Never to be taken for a yes.</summary>
     Unsure,

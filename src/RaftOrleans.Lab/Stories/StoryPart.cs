@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 // The namespace under which it was released.
 namespace RaftOrleans.Lab;
 

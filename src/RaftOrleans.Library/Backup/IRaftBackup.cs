@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans;
 
 /// <summary>Saves all groups of a running cluster at one moment, and restores them. Silos and Orleans clients have it as a service.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans;
 
 /// <summary>The silos and groups of a cluster as a whole, for operators. Silos and Orleans clients get it from the container.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Surveys the cluster, lets the <see cref="Keeper"/> plan, and proposes the repairs to their groups. The keeper grain runs it, and so does the simulator.</summary>

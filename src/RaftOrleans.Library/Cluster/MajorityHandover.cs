@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Follows the <see cref="StopPlan"/> of a silo that stops in order. The silo runs it, and so does the simulator.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Carries out the repairs of a plan, a few at a time. All calls come on one thread at a time.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <content>Takes the steps that the <see cref="RepairRanking"/> chooses.</content>

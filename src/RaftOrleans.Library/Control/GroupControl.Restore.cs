@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <content>Stores a <see cref="RestoreMark"/>, and gives the group the members that it names.</content>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Keeps the record of one group: its nodes and their silos, its repairs and its restore. The control grain runs it, and so does the simulator.</summary>

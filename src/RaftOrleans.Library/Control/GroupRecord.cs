@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using RaftOrleans.Lab;
 using RaftOrleans.Storage;
 
 namespace RaftOrleans.Library;

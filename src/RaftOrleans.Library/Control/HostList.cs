@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Chooses the homes of nodes that no learner precedes: at a creation, a restore, a wipe, or when a group grows.</summary>

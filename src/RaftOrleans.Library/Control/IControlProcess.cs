@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>The surroundings of one activation of a <see cref="GroupControl"/>: its clock, its store, the silos and the nodes.</summary>

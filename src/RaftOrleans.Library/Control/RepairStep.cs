@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>What the control of a group does next. <see cref="RepairRanking"/> chooses it.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Library;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Finds out as which member of the founding group this founder takes part, so that a disk that was lost is noticed.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>The founding group at one moment, as its nodes describe it. The leader may be a deposed one.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>The locks of one process, in a group that replicates a <see cref="LockMachine"/>. Thread-safe.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Library;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Carries out the <see cref="QuotaPolicy"/> for one group, in silos and in the simulator alike. One call may run at a time.</summary>

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Library;
 
 /// <summary>Decides whether a silo may begin to receive the snapshot of a storage group. A refused one is offered again, so refills that do not fit at once take turns.</summary>

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Library;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>The versions of messages and stored formats with which a program can work. A cluster has one active version.</summary>

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Simulation;
 
 /// <summary>A world that records its commands, so that its run can be repeated.</summary>

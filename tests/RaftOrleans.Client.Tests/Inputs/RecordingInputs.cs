@@ -120,7 +120,7 @@ internal sealed class RecordingInputs : InputReader
         new SetDisk(Group, 2, new DiskFaults(Latency: TimeSpan.FromMilliseconds(1))),
         new SetClock(Group, 2, new ClockFaults(TimeSpan.FromMilliseconds(1), 0.1)),
         new Slow(Group, 2, TimeSpan.FromMilliseconds(1)),
-        new Process(Group, 2, Lab.ProcessAction.Crash),
+        new Process(Group, 2, ProcessAction.Crash),
         new Wipe(Group, 2),
     ];
 

@@ -42,7 +42,7 @@ public sealed class NodeCommandTextTests
     [InlineData(false, "it's $5", @"'it'\''s $5'")]
     [InlineData(true, "it's $5", "'it''s $5'")]
     public void Printed_words_get_quotes_that_the_shell_reads(bool isWindows, string word, string quoted) =>
-        Assert.Equal(quoted, RaftOrleans.Lab.ShellWord.Quoted(word, isWindows));
+        Assert.Equal(quoted, ShellWord.Quoted(word, isWindows));
 
     [Theory]
     [InlineData("python", "py.exe", @"my\raft", "py my/raft/node.py")]

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Xml.Linq;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Client.Tests;
 

@@ -1,7 +1,8 @@
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
-using RaftOrleans.Verification;
 using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
+using RaftOrleans.Verification;
 
 namespace RaftOrleans.Dashboard.Tests;
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
 using RaftOrleans.Lab.Dashboard;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Dashboard.Tests;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Playwright;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Dashboard.Tests;
 

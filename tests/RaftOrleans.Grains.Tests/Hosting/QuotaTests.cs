@@ -4,7 +4,6 @@ using Microsoft.Extensions.Options;
 using Orleans.Serialization;
 using Orleans.Storage;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 

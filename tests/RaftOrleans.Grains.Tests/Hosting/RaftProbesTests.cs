@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Hosting;

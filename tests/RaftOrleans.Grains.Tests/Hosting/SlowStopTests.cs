@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Silos stop at staggered times in virtual time, while others are killed or cut off.</summary>

@@ -42,9 +42,9 @@ public sealed class ElectionFigureTests
 
     [Theory]
     [MemberData(nameof(OtherConditions))]
-    internal void Under_other_conditions_a_row_is_outside_its_tolerance(string what, string label, ElectionSetup setup)
+    public void Under_other_conditions_a_row_is_outside_its_tolerance(string what, string label, object setup)
     {
-        FigureRow row = Lan.Rows.Single(known => known.Label == label) with { Trial = seed => ElectionTrial.Run(setup, seed) };
+        FigureRow row = Lan.Rows.Single(known => known.Label == label) with { Trial = seed => ElectionTrial.Run((ElectionSetup)setup, seed) };
 
         FigureResult result = FigureRun.Make(Lan with { Rows = [row] }, new FigureOptions { Trials = 400 });
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using RaftOrleans.Lab.Tests.Studies;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests.Scenarios;
 
@@ -40,7 +39,7 @@ public sealed class RegionStepTests
     [Theory]
     [InlineData("eu", FaultCoverage.Covered)]
     [InlineData("us", FaultCoverage.Beyond)]
-    public void The_model_counts_each_corrupt_disk_of_a_region(string region, FaultCoverage coverage) =>
+    internal void The_model_counts_each_corrupt_disk_of_a_region(string region, FaultCoverage coverage) =>
         Assert.Equal(coverage, Measured.File(Head, $"disk: {{ node: {region}, corrupt: true }}").Model[ScenarioFault.Corruption]);
 
     private static ScenarioResult Run(string steps) => ScenarioRunner.RunSimulated(Measured.File(Head, steps));

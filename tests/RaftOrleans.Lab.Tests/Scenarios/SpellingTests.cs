@@ -1,6 +1,5 @@
 using System.Text.Json;
 using RaftOrleans.Consensus;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests.Scenarios;
 
@@ -94,7 +93,7 @@ public sealed class SpellingTests
     [InlineData("disk: { node: followers, corrupt: true }", ScenarioFault.Corruption, FaultCoverage.Beyond)]
     [InlineData("clock: { node: n1, drift: 5% }", ScenarioFault.WrongClock, FaultCoverage.Covered)]
     [InlineData("clock: { node: n1, drift: -50% }", ScenarioFault.WrongClock, FaultCoverage.Beyond)]
-    public void The_model_follows_from_the_steps(string step, ScenarioFault fault, FaultCoverage coverage) =>
+    internal void The_model_follows_from_the_steps(string step, ScenarioFault fault, FaultCoverage coverage) =>
         Assert.Equal(KeyValuePair.Create(fault, coverage), Assert.Single(ScenarioTexts.Read($"- {step}").Model));
 
     [Theory]

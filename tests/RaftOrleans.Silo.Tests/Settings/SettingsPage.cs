@@ -4,7 +4,6 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using RaftOrleans.Web;
 
 namespace RaftOrleans.Silo.Tests;

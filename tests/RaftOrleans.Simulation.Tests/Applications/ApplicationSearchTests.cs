@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Simulation.Tests;
 

@@ -1,5 +1,4 @@
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Simulation.Tests.Backup;
 

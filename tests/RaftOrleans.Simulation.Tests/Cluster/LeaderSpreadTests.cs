@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>A group is written as the letters of its voters' silos, the leader first.</summary>

@@ -1,5 +1,4 @@
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using RaftOrleans.Lab.Contract;
 using RaftOrleans.Simulation.Tests.Copies;
 

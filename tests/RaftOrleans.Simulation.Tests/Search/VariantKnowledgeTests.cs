@@ -1,6 +1,5 @@
 using System.Buffers;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using Variants;
 
 namespace RaftOrleans.Simulation.Tests;

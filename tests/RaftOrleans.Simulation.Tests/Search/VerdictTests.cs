@@ -1,6 +1,5 @@
 using System.Text;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests;

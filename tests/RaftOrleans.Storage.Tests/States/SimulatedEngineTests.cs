@@ -1,5 +1,4 @@
 using RaftOrleans.Consensus;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Storage.Tests;
 

@@ -1,6 +1,5 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -9,7 +9,6 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Lab.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Web.Tests;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Web.Tests;
 

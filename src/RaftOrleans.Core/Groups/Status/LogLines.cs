@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace RaftOrleans.Core;
 
 /// <summary>Makes lines for people of log entries, the same in every world.</summary>

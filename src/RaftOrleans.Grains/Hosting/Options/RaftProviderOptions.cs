@@ -1,5 +1,4 @@
 using Orleans.Storage;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Grains;
-
 namespace RaftOrleans;
 
 /// <summary>How <see cref="RaftSiloExtensions.AddRaftSilo"/> sets up a silo: the section <c>Raft</c> of the configuration.</summary>

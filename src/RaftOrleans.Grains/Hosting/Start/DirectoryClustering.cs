@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Providers;
-using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(DirectoryClustering.Type, "Clustering", "Silo", typeof(DirectoryClustering))]
 

@@ -9,7 +9,6 @@ using Orleans.Configuration;
 using Orleans.Messaging;
 using Orleans.Providers;
 using Orleans.Serialization;
-using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(RaftClustering.Type, "Clustering", "Silo", typeof(RaftClustering))]
 [assembly: RegisterProvider(RaftClustering.Type, "Clustering", "Client", typeof(RaftClustering))]

@@ -5,7 +5,6 @@ using Orleans.Configuration;
 using Orleans.Providers;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
-using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(TestHostSetup.Type, "Clustering", "Silo", typeof(TestHostSetup))]
 [assembly: RegisterProvider(TestHostSetup.Type, "Clustering", "Client", typeof(TestHostSetup))]

@@ -1,5 +1,3 @@
-using RaftOrleans.Grains;
-
 namespace RaftOrleans;
 
 /// <summary>Makes a backup from the files of the silos that have survived the loss of a majority. <c>raft recover</c> is built on it.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace RaftOrleans;
 
 /// <summary>A whole number that all silos share. <see cref="RaftRecipes.AddRaftCounter"/> registers it.</summary>

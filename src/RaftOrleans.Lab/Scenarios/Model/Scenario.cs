@@ -3,7 +3,7 @@ using static RaftOrleans.Simulation.FaultKinds;
 namespace RaftOrleans.Lab;
 
 /// <summary>An experiment as a file: a group, steps and expectations; a lesson and a test, reproducible by its seed.</summary>
-public sealed record Scenario
+internal sealed record Scenario
 {
     /// <summary>Most nodes of a group in a scenario.</summary>
     public const int MaxNodes = 25;
@@ -175,7 +175,7 @@ public sealed record Scenario
 }
 
 /// <summary>One step: its time, its action and the author's comment.</summary>
-public sealed record ScenarioStep
+internal sealed record ScenarioStep
 {
     /// <summary>The default time in which a condition or expectation must become true.</summary>
     public static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(10);
@@ -218,7 +218,7 @@ public sealed record ScenarioStep
     internal bool IsTimed { get; init; }
 }
 
-public enum ScenarioFault
+internal enum ScenarioFault
 {
     /// <summary>A process ends and loses what was not durable.</summary>
     Crash,

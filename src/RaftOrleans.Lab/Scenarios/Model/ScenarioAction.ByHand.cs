@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <content>Steps that pick single events of an exact run, and the end of a call that has stayed open.</content>
-public abstract partial record ScenarioAction
+internal abstract partial record ScenarioAction
 {
     /// <summary>Whether it picks an event by hand, which only an exact run can do.</summary>
     internal bool IsByHand => this is OnMessage or Fire or Sync;

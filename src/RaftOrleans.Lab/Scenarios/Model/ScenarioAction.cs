@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-public abstract partial record ScenarioAction
+internal abstract partial record ScenarioAction
 {
     public virtual IEnumerable<ScenarioFault> Faults => [];
 
@@ -273,7 +273,7 @@ public abstract partial record ScenarioAction
 /// <summary>The rule or option that makes a scenario hold, to run it without.</summary>
 /// <param name="BrokenRule">The known bug that breaks the rule, by number or name, or null.</param>
 /// <param name="Options">Options of the group and their values without what makes it hold.</param>
-public sealed record ScenarioOff(string? BrokenRule, IReadOnlyList<KeyValuePair<string, string>> Options)
+internal sealed record ScenarioOff(string? BrokenRule, IReadOnlyList<KeyValuePair<string, string>> Options)
 {
     public override string ToString() => BrokenRule is { } rule
         ? $"rule broken: {rule}"

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <content>What single nodes believe.</content>
-public abstract partial record ScenarioFact
+internal abstract partial record ScenarioFact
 {
     /// <param name="For">Null for no vote in the current term.</param>
     internal sealed record HasVoted(NodeSet Of, NodeSet? For) : ScenarioFact

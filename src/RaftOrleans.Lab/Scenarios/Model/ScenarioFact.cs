@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Something about a group that holds or does not: a condition of a step, or an expectation.</summary>
-public abstract partial record ScenarioFact
+internal abstract partial record ScenarioFact
 {
     /// <summary>The fact in words, as a clause: <c>n3 leads</c>.</summary>
     public abstract string Statement { get; }
@@ -265,7 +265,7 @@ internal sealed record EntryReference(string? Mark, long Number)
 /// Nodes in a scenario: <c>n3</c>, a current role (<c>leader</c>, <c>follower</c>, <c>random</c>, <c>all</c>), a name from an earlier step,
 /// or <c>others</c> for those that the step has not mentioned.
 /// </summary>
-public sealed record NodeSet(IReadOnlyList<string> Words)
+internal sealed record NodeSet(IReadOnlyList<string> Words)
 {
     /// <summary>The word for those that are not mentioned yet.</summary>
     public const string Others = "others";

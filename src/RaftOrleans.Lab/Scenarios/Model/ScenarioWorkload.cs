@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Clients of the key-value store that run from the beginning to the last step. What they see is recorded as a history.</summary>
-public sealed record ScenarioWorkload
+internal sealed record ScenarioWorkload
 {
     internal const int MaxClients = 512;
     internal const int MaxRate = 100_000;

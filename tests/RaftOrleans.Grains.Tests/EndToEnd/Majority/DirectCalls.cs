@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
-using RaftOrleans.Lab;
 using RaftOrleans.Testing;
 using static RaftOrleans.Grains.Tests.Providers.RandomFaultTests;
 

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using RaftOrleans.Grains.Tests.Providers;
-using RaftOrleans.Lab;
 using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Telemetry;

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Each case changes the facts of a plain restart of the silo 'one', beside 'two' and 'three'.</summary>

@@ -6,7 +6,6 @@ using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 using Orleans.Serialization;
 using Orleans.Storage;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.StateFormats;
 

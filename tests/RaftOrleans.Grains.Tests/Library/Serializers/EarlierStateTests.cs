@@ -1,7 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.StateFormats;
 

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
 using Orleans.Storage;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.StateFormats;
 

@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Serialization;
 

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Labs;
 

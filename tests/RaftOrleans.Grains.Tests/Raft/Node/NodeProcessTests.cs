@@ -1,7 +1,6 @@
 using Orleans.Core.Internal;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Nodes;
 

@@ -1,5 +1,4 @@
 using NSubstitute;
-using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Links;
 

@@ -1,5 +1,3 @@
-using RaftOrleans.Simulation;
-
 namespace RaftOrleans.Grains.Tests;
 
 public sealed class NodeDiskTests

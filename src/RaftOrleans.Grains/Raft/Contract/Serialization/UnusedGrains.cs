@@ -1,7 +1,6 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization.Configuration;
-using RaftOrleans.Grains;
 
 [assembly: TypeManifestProvider(typeof(UnusedGrains))]
 

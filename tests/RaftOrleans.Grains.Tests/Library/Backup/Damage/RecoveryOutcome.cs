@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 

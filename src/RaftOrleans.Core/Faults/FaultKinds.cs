@@ -1,17 +1,6 @@
 using System.Text.Json.Serialization;
-using static RaftOrleans.Simulation.FaultKinds;
 
 namespace RaftOrleans.Simulation;
-
-/// <summary>Whether a fault belongs to what Raft is made for.</summary>
-public enum FaultCoverage
-{
-    /// <summary>Raft stays safe under it (paper, section 2, and section 5 for crashes).</summary>
-    Covered,
-
-    /// <summary>Raft promises nothing here; a laboratory can only show what happens.</summary>
-    Beyond,
-}
 
 /// <summary>
 /// Kinds of faults that the search can cause. <see cref="All"/> are within Raft's model. Those of <see cref="Beyond"/> are not, so they are
