@@ -13,6 +13,10 @@ internal sealed class SwarmSearch
     private readonly Lock _lock = new();
     private readonly List<SearchResult> _failures = [];
     private readonly Stopwatch _watch = Stopwatch.StartNew();
+
+    /// <summary>Runs that have ended before a lower seed. They wait for it, so that no sum has a run beyond the first failure.</summary>
+    private readonly SortedDictionary<long, SearchResult> _early = [];
+
     private long _next;
     private long _lastAllowed = long.MaxValue;
     private long _runs;
@@ -33,6 +37,8 @@ internal sealed class SwarmSearch
             _lastAllowed = options.FirstSeed + runs - 1;
         }
     }
+
+    private bool HasFound => _failures.Count > 0 && !_options.KeepsGoing;
 
     /// <summary>Searches.</summary>
     /// <param name="options">The runs to try, and when to end.</param>
@@ -90,18 +96,31 @@ internal sealed class SwarmSearch
     {
         while (!cancellation.IsCancellationRequested && TakeSeed() is { } seed)
         {
-            SearchResult? result = _execute(seed);
-            lock (_lock)
+            SearchResult? result = null;
+            try
             {
-                if (result is null)
-                {
-                    _next = Math.Min(_next, seed);
-                    return;
-                }
-
-                Note(seed, result);
-                progress?.Invoke(Totals());
+                result = _execute(seed);
             }
+            finally
+            {
+                // After a run that was cut short or has thrown, the other cores must not collect results for ever.
+                End(seed, result, progress);
+            }
+        }
+    }
+
+    private void End(long seed, SearchResult? result, Action<SwarmProgress>? progress)
+    {
+        lock (_lock)
+        {
+            if (result is null)
+            {
+                _lastAllowed = Math.Min(_lastAllowed, seed - 1);
+                return;
+            }
+
+            Note(seed, result);
+            progress?.Invoke(Totals() with { Runs = _runs + _early.Count });
         }
     }
 
@@ -116,21 +135,34 @@ internal sealed class SwarmSearch
 
     private void Note(long seed, SearchResult result)
     {
+        if (Fails(result) && !_options.KeepsGoing)
+        {
+            // Lower seeds that are under way may still fail; higher ones are of no interest any more.
+            _lastAllowed = Math.Min(_lastAllowed, seed - 1);
+        }
+
+        _early[seed] = result;
+        while (!HasFound && _early.Remove(_options.FirstSeed + _runs, out SearchResult? next))
+        {
+            Count(next);
+        }
+    }
+
+    private bool Fails(SearchResult result) =>
+        result.Failure is { } first && (first.Property is not { } property || (_options.Properties?.Contains(property) ?? true));
+
+    private void Count(SearchResult result)
+    {
         _runs++;
         _simulated += result.SimulatedTime;
         _deliveries += result.Deliveries;
         _committed += result.Committed;
         _coverage = _coverage.With(result);
         _unjudged += result.IsHistoryJudged ? 0 : 1;
-
-        // A sum does not depend on the order in which the runs have ended.
         _hash += result.EventHash;
-        if (result.Failure is { } first && (first.Property is not { } property || (_options.Properties?.Contains(property) ?? true)))
+        if (Fails(result))
         {
             _failures.Add(result);
-
-            // Lower seeds that are under way may still fail; higher ones are of no interest any more.
-            _lastAllowed = _options.KeepsGoing ? _lastAllowed : Math.Min(_lastAllowed, seed - 1);
         }
     }
 
@@ -138,8 +170,15 @@ internal sealed class SwarmSearch
 
     private SwarmReport Report()
     {
-        SearchResult[] failures = [.. _failures.OrderBy(failure => failure.Plan.Seed).Take(_options.KeepsGoing ? int.MaxValue : 1)];
-        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash) { Coverage = _coverage };
+        long next = _options.FirstSeed + _runs;
+
+        // These have waited for a run that was cut short.
+        foreach (SearchResult result in _early.Values.TakeWhile(_ => !HasFound))
+        {
+            Count(result);
+        }
+
+        return new SwarmReport(_options.FirstSeed, next, _failures, _unjudged, _committed, Totals(), _hash) { Coverage = _coverage };
     }
 }
 

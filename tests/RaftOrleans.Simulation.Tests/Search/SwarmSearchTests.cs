@@ -36,8 +36,8 @@ public sealed class SwarmSearchTests
         SwarmReport report = SwarmSearch.Run(new SwarmSearchOptions { FirstSeed = 30, Runs = 1_000, Broken = Broken, Cores = cores });
         Assert.Equal(41, Assert.Single(report.Failures).Plan.Seed);
 
-        // While one core is at seed 41, the others may have done any number of runs.
-        Assert.InRange(report.NextSeed, 42, cores == 1 ? 42 : 1_030);
+        // The other cores may have ended any number of later runs meanwhile.
+        Assert.Equal((42, 12), (report.NextSeed, report.Totals.Runs));
     }
 
     [Fact]
