@@ -9,11 +9,19 @@ public sealed record ComparedRun(RunRecording Recording, IReadOnlyList<TraceStep
     /// <summary>Null for the run of a world, which expects nothing.</summary>
     public ScenarioResult? Result { get; init; }
 
+    /// <summary>When the group was created.</summary>
+    internal TimeSpan Began { get; init; }
+
     /// <param name="isBusy">Whether clients write all the time, so that single entries are not worth a line.</param>
     internal static async ValueTask<ComparedRun> OfAsync(RunRecording recording, string group, StateMachineRegistry machines, bool isBusy, Breaks breaks)
     {
         List<(TraceStep Step, RunPoint Point)> trace = [];
         await recording.TraceAsync(group, (step, point) => trace.Add((step, point)), machines, breaks);
+
+        // Earlier steps belong to a deleted group of that name.
+        (int created, RecordedCommand? creation) = recording.Commands.Index()
+            .LastOrDefault(one => one.Item.Command is WorldCommand.CreateGroup && one.Item.Command.Group == group);
+        trace.RemoveAll(one => one.Point.Commands <= created);
         LessonNarrator narrator = new(isBusy, isAlone: true);
         List<ComparedLine> lines = [];
         foreach (IGrouping<RunPoint, TraceStep> atOnce in trace.GroupBy(static one => one.Point, static one => one.Step))
@@ -25,7 +33,7 @@ public sealed record ComparedRun(RunRecording Recording, IReadOnlyList<TraceStep
             }
         }
 
-        return new ComparedRun(recording, [.. trace.Select(static one => one.Step)], lines);
+        return new ComparedRun(recording, [.. trace.Select(static one => one.Step)], lines) { Began = creation?.At ?? TimeSpan.Zero };
     }
 }
 

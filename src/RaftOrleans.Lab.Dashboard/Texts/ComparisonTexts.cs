@@ -40,7 +40,7 @@ internal static class ComparisonTexts
     public static IReadOnlyList<(string Name, string Value)> Figures(ComparedRun run)
     {
         RunFigures figures = RunFigures.Of(run.Steps);
-        TimeSpan duration = run.Result?.Duration ?? run.Recording.Time;
+        TimeSpan duration = run.Result?.Duration ?? (run.Recording.Time - run.Began);
         return
         [
             ("duration", Words.Seconds(duration)),

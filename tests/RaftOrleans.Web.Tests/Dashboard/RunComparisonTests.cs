@@ -29,6 +29,26 @@ public sealed class RunComparisonTests
     }
 
     [Fact]
+    public async Task A_group_that_was_created_again_is_compared_without_the_steps_of_the_deleted_one()
+    {
+        RunRecording? run = null;
+        SimulatedLab.Run(new SimulatedLabOptions(), async lab =>
+        {
+            await lab.CreateGroupAsync(new GroupSpecification { Name = "s" });
+            await lab.DelayAsync(TimeSpan.FromSeconds(2));
+            await lab.DeleteGroupAsync("s");
+            await lab.CreateGroupAsync(new GroupSpecification { Name = "s" });
+            await lab.DelayAsync(TimeSpan.FromSeconds(2));
+            run = await lab.GetRecordingAsync();
+        });
+
+        ComparedRun left = (await _comparer.CompareAsync(run!, "s", RunVariant.Same)).Left;
+
+        Assert.Equal(1, RunFigures.Of(left.Steps).Leaders);
+        Assert.Equal(TimeSpan.FromSeconds(2), left.Began);
+    }
+
+    [Fact]
     public async Task The_run_of_a_world_repeats_exactly_and_its_variant_opens_as_a_world()
     {
         RunRecording run = Record();
