@@ -60,6 +60,16 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_old_name_of_a_wiped_node_leads_to_its_new_one()
+    {
+        await Group.WipeAsync(N2);
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => Group.ChangeMembershipAsync(new() { Voters = [N2] }));
+
+        Assert.EndsWith("name n2.1, which is that node since its wipe", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_page_shows_the_warnings_of_the_API()
     {
         NodeId next = await Group.WipeAsync(N2);

@@ -16,7 +16,7 @@ public static class LabGroupRequests
             bool isMember = change.Removed.Contains(node) && status.Nodes.Any(known => known.Membership?.Contains(node) == true);
             if (!isMember && !status.Nodes.Any(known => known.Id == node))
             {
-                string advice = change.Removed.Contains(node) ? "" : "; start a node first, in the console with `raft members new`";
+                string advice = change.Removed.Contains(node) ? "" : $"; {AdviceFor(node, status)}";
                 string nodes = string.Join(", ", status.Nodes.Select(known => known.Id));
                 throw new LabException(LabFailure.NotFound, $"group '{status.Group}' has no node {node}; it has {nodes}{advice}");
             }
@@ -29,6 +29,11 @@ public static class LabGroupRequests
     public static Task TransferLeadershipAsync(
         this IRaftGroup group, NodeId target, TimeSpan? within = null, CancellationToken cancellation = default) =>
         AskAsync(group, new TransferRequest(target), $"the leadership was not handed over to {target}", within, cancellation);
+
+    private static string AdviceFor(NodeId missing, GroupStatus status) =>
+        status.Nodes.FirstOrDefault(known => known.Id.Number == missing.Number) is { } wiped
+            ? $"name {wiped.Id}, which is that node since its wipe"
+            : "start a node first, in the console with `raft members new`";
 
     private static async Task<long> AskAsync(
         IRaftGroup group, LeaderRequest request, string otherwise, TimeSpan? within, CancellationToken cancellation)
