@@ -6,7 +6,7 @@ internal static class TimeTexts
     public const string Title = "Time";
     public const string Pause = "Stop time";
     public const string Resume = "Let time run";
-    public const string Back = "Go back to the previous event";
+    public const string Back = "Go back to the previous election or fault";
     public const string NextEvent = "Next event";
     public const string NextMessage = "Next message";
     public const string Moment = "Moment";

@@ -77,9 +77,9 @@ public sealed class TimeTests : DashboardTest
 
         // To the election that followed from the crash, and to the crash: two elections and the crash have marks, which come with the events.
         await Assertions.Expect(Page.Locator(".past .marks i")).ToHaveCountAsync(3);
-        await ClickAsync("Go back to the previous event");
+        await ClickAsync("Go back to the previous election or fault");
         await UntilAsync("the election", clock => clock.Now > crash && clock.Now < crash * 2);
-        await ClickAsync("Go back to the previous event");
+        await ClickAsync("Go back to the previous election or fault");
         await UntilAsync("the crash", clock => clock.Now == crash);
     }
 

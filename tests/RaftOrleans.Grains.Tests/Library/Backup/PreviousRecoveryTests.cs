@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains.Tests.Backup;
 
 [Tier(Tier.Gate)]
-public sealed class EarlierRecoveryTests
+public sealed class PreviousRecoveryTests
 {
     [Fact]
     public async Task Each_group_continues_from_the_newest_of_old_files_archive_and_new_logs()
