@@ -33,6 +33,9 @@ public partial class RaftNode
     private bool MayGatherEntries => Role == Role.Follower && _queries.Count == 0 && LastApplied >= _commitAtHeartbeat
         && CommitIndex - LastApplied < EntriesWorthALoan && _unappliedBytes < BytesWorthALoan && !IsTooFarBehind;
 
+    /// <summary>A stale read gets no answer from a replay that may still be refused.</summary>
+    private bool HasQueries => _queries.Count > 0 && (_past?.Own.Awaited is null || HasCaughtUp || CommitIndex == SnapshotIndex);
+
     /// <summary>
     /// Leaves all work on the state to the host, which must then run each <see cref="NodeOutput.Loan"/> and call <see cref="ReturnState"/>. The built-in
     /// stores stay with the node: they freeze, and each of their commands and queries takes a bounded time unless it reads the disk.
@@ -44,6 +47,27 @@ public partial class RaftNode
     {
         Advance(now);
         _isLoanOver = true;
+    }
+
+    /// <summary>The applied state as a snapshot, to keep as evidence; null if it cannot be written. The node and all its work must have ended.</summary>
+    internal Snapshot? TryWriteState()
+    {
+        if (_loan is { HasFailed: true } or WholeStateLoan { Job: SnapshotToInstall })
+        {
+            return null;
+        }
+
+        try
+        {
+            Snapshot frozen = _standby.Compared is { } standby
+                ? SnapshotAt(standby.Applied, standby.State!.Freeze())
+                : SnapshotAt(LastApplied + (_loan is HandlerLoan handlers ? handlers.Results.Count : 0), _state.Freeze());
+            return _state.IsBuiltIn ? frozen : frozen.With(frozen.ToBytes());
+        }
+        catch (Exception)
+        {
+            return null;
+        }
     }
 
     private void Lend(StateLoan loan)
@@ -76,7 +100,7 @@ public partial class RaftNode
                     Install(read);
                     break;
                 case WholeStateLoan { Job: StateToHash hashed }:
-                    OnHashed(hashed, loan.Took);
+                    _copies!.OnHashed(hashed, loan.Took);
                     break;
             }
         }
@@ -85,6 +109,25 @@ public partial class RaftNode
         if (_loan is null && _installing is { IsWaitingForState: true } && output.Applied.Count == 0)
         {
             Install(_installing);
+        }
+    }
+
+    /// <summary>Snapshots and digests also count if the node has removed their standby meanwhile.</summary>
+    private void OnStandbyWorked(StandbyWork work)
+    {
+        _standby.End(work);
+        switch (work)
+        {
+            case { Failure: not null, Job: SnapshotToTake }:
+                (_taking, _isSnapshotWanted) = (null, true);
+                break;
+            case { Failure: null, Job: SnapshotToTake taken }:
+                _restUntil = _now + ((_now - work.Began) * RestPerSnapshot);
+                OnTaken(taken);
+                break;
+            case { Failure: null, Job: StateToHash hashed }:
+                _copies!.OnHashed(hashed, _now - work.Began);
+                break;
         }
     }
 
@@ -97,7 +140,7 @@ public partial class RaftNode
             OnApplied(entry, loan.Results[i], output);
         }
 
-        _standby?.Backlog += loan.Results.Count > 0 ? loan.Took : TimeSpan.Zero;
+        _standby.AddBacklog(loan.Results.Count > 0 ? loan.Took : TimeSpan.Zero);
         foreach (QueryResult answer in loan.Answers)
         {
             AnswerRead(_queries.Dequeue().Read, answer);
@@ -109,27 +152,28 @@ public partial class RaftNode
     {
         CountUnapplied();
         QueueConfirmedReads();
-        CompareAfterNewKinds();
+        _copies?.CompareAfterNewKinds();
         _hasMoreToApply = _loan is null && _installing is { IsWaitingForState: true };
         if (_hasMoreToApply || Halt is not null)
         {
             return;
         }
 
-        KeepStandbyIfLarge();
-        TakeDigestIfAsked();
+        _standby.KeepIfLarge(_hasHelpfulHost);
+        _copies?.TakeDigestIfAsked();
         if (_loan is null && _installing is { } received && !_state.IsFreezable)
         {
             LendToInstall(received);
         }
 
-        if (_standby is null ? _loan is null : !IsStandbyTaken)
+        if (_standby.Exists ? !_standby.IsTaken(NextDigest) : _loan is null)
         {
             TakeSnapshotIfDue();
         }
 
-        LetStandbyCatchUp();
-        if (_loan is null && !IsWaitingForStandby && !WaitsForSave && !MayGatherEntries && (LastApplied < CommitIndex || HasQueries))
+        _standby.CatchUp(NextDigest);
+        if (_loan is null && !_standby.IsAwaited(NextDigest) && !WaitsForSave && !MayGatherEntries
+            && (LastApplied < CommitIndex || HasQueries))
         {
             LendToHandlers();
         }
@@ -151,7 +195,7 @@ public partial class RaftNode
     /// <summary>The loan ends at the next entry after which a digest is wanted.</summary>
     private void LendToHandlers()
     {
-        long count = Math.Min(CommitIndex, _copy?.NextAsked ?? long.MaxValue) - LastApplied;
+        long count = Math.Min(CommitIndex, NextDigest) - LastApplied;
         ReadOnlyMemory<LogEntry> entries = count > 0 ? _log.Slice(LastApplied + 1, (int)Math.Min(count, MaxAppliedAtOnce)) : default;
         WaitingQuery[] queries = [];
         if (HasQueries)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 
@@ -89,8 +88,6 @@ public partial class RaftNode
     private readonly Queue<(long Round, TimeSpan OpenedAt)> _roundTimes = new(); // rounds that no quorum has acknowledged yet
     private (long Round, TimeSpan Begin) _confirmedRound; // the last one that a quorum has acknowledged; the lease counts from it
     private PendingTransfer? _transfer; // the hand-over of the leadership that is under way
-    private TimeSpan _holdsCommitUntil = TimeSpan.MinValue; // a backup has asked it to commit nothing before
-    private bool _isCommitHeldBack; // whether entries wait for the end of that hold
     private bool _hasTransferred; // whether voters may have been told to break the promise that leases rest on
 
     // ---- Sleep; also IsAsleep ---------------------------------------------------------------------------------------
@@ -117,17 +114,6 @@ public partial class RaftNode
     private BackOff _writing; // of attempts to write its own snapshot
     private BackOff _reading; // of attempts to read a leader's snapshot
 
-    // ---- Comparing copies; also Halt --------------------------------------------------------------------------------
-    private OwnCopy? _copy; // its digests; null where the host does not compare
-    private OwnPast? _past; // the digests in its log; null unless the group is typed
-    private CopyRounds? _rounds; // leader: the comparisons in flight
-    private ImmutableArray<CopyDigest> _owedDigests = []; // follower: they wait for the next reply to the leader
-    private CopyFinding? _finding; // the difference that the group reports
-    private TimeSpan _differedAt; // when the node last learned of a difference
-    private TimeSpan _repairedAt = -CopyVerdicts.ComesBackWithin; // when it last learned that a node is replaced for its copy
-    private ImmutableArray<NodeId> _repaired = []; // the nodes that were to be replaced then
-    private long _describedIndex; // leader: the last entry that was checked for a new kind of command
-
     // ---- Lending the state ------------------------------------------------------------------------------------------
     private bool _lends; // whether the host does all work on the state
     private StateLoan? _loan; // the work that has the state now
@@ -140,9 +126,11 @@ public partial class RaftNode
     private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
     private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
 
-    // ---- The standby ------------------------------------------------------------------------------------------------
-    private Standby? _standby; // the second instance of a large state; no snapshot is ahead of it, so the log has its next entries
-    private long _stateBytes; // the size of the state at its last snapshot, or a larger one that a digest has shown since
+    // ---- Parts that are not Raft, with their own state --------------------------------------------------------------
+    private readonly StandbyKeeper _standby;
+    private CopyComparer? _copies; // null where the host does not compare
+    private PastGuard? _past; // null unless it compares a typed group
+    private CommitHold? _hold; // null until a backup asks
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
     // Invariant: reads wait for a round only on a leader.
@@ -221,6 +209,7 @@ public partial class RaftNode
         _random = new DeterministicRandom(seed);
         _state = new ReplicatedState(machine, _rules);
         _ballot = new Ballot(_rules);
+        _standby = new StandbyKeeper(this, _rules);
         _now = now;
         _started = now;
         _activeAt = now;

@@ -22,30 +22,30 @@ public sealed class CommitHoldTests
     [Fact]
     public void A_write_waits_for_the_release_and_is_not_in_the_image()
     {
-        LogPosition? held = Ask((core, now) => core.HoldCommit(Hold, now));
+        LogPosition? held = Ask((core, now) => core.CommitHold.Begin(Hold, now));
         Func<bool> isAnswered = Write(_leader);
         Run(Hold / 2);
         Assert.False(isAnswered());
 
-        HeldState state = Ask((core, now) => core.ReleaseCommit(held, now))!;
-        Assert.Null(_leader.Core!.HasLedThrough(state));
+        HeldState state = Ask((core, now) => core.CommitHold.Release(held, now))!;
+        Assert.Null(_leader.Core!.CommitHold.HasLedThrough(state));
         Run(Hold / 4);
 
-        Assert.Equal((true, false, held!.Value, true), (isAnswered(), state.HasAdvanced, state.Image.Last, _leader.Core.HasLedThrough(state) == true));
+        Assert.Equal((true, false, held!.Value, true), (isAnswered(), state.HasAdvanced, state.Image.Last, _leader.Core.CommitHold.HasLedThrough(state) == true));
     }
 
     [Fact]
     public void A_hold_runs_out_and_a_second_one_does_not_prolong_it()
     {
-        LogPosition? held = Ask((core, now) => core.HoldCommit(Hold, now));
+        LogPosition? held = Ask((core, now) => core.CommitHold.Begin(Hold, now));
         Func<bool> isAnswered = Write(_leader);
         Run(Hold - TimeSpan.FromMilliseconds(1));
-        Ask((core, now) => core.HoldCommit(Hold, now));
+        Ask((core, now) => core.CommitHold.Begin(Hold, now));
         Assert.False(isAnswered());
         Run(TimeSpan.FromMilliseconds(2));
 
         Assert.True(isAnswered());
-        Assert.True(Ask((core, now) => core.ReleaseCommit(held, now))!.HasAdvanced);
+        Assert.True(Ask((core, now) => core.CommitHold.Release(held, now))!.HasAdvanced);
     }
 
     [Fact]
@@ -55,18 +55,18 @@ public sealed class CommitHoldTests
         Run(TimeSpan.FromSeconds(3));
         Assert.NotEqual(_leader, _group.Leader);
 
-        LogPosition? held = Ask((core, now) => core.HoldCommit(Hold, now));
-        HeldState state = Ask((core, now) => core.ReleaseCommit(held, now))!;
+        LogPosition? held = Ask((core, now) => core.CommitHold.Begin(Hold, now));
+        HeldState state = Ask((core, now) => core.CommitHold.Release(held, now))!;
         Run(TimeSpan.FromSeconds(1));
-        Assert.Null(_leader.Core!.HasLedThrough(state));
+        Assert.Null(_leader.Core!.CommitHold.HasLedThrough(state));
 
         _group.Links.ToList().ForEach(static link => link.Restore());
         Run(TimeSpan.FromSeconds(1));
-        Assert.False(_leader.Core.HasLedThrough(state));
+        Assert.False(_leader.Core.CommitHold.HasLedThrough(state));
     }
 
     [Fact]
-    public void A_follower_holds_nothing() => Assert.Null(_group.Nodes.First(node => node != _leader).Core!.HoldCommit(Hold, _world.Now));
+    public void A_follower_holds_nothing() => Assert.Null(_group.Nodes.First(node => node != _leader).Core!.CommitHold.Begin(Hold, _world.Now));
 
     private void Run(TimeSpan time) => _world.RunUntil(_world.Now + time);
 

@@ -22,14 +22,14 @@ internal sealed class SiloCut(int attempt, IReadOnlyList<CutLeader> leaders, Tim
     {
         if (!_isReleased)
         {
-            _held = await AskAsync([.. leaders], (_, core, now) => core.HoldCommit(hold, now));
+            _held = await AskAsync([.. leaders], (_, core, now) => core.CommitHold.Begin(hold, now));
         }
     }
 
     public async Task<List<(CutLeader Leader, GroupImage Image)>> ReleaseAsync()
     {
         (LogPosition?[]? held, _isReleased) = (_held, true);
-        HeldState?[] states = await AskAsync([.. leaders], (place, core, now) => core.ReleaseCommit(held?[place], now));
+        HeldState?[] states = await AskAsync([.. leaders], (place, core, now) => core.CommitHold.Release(held?[place], now));
         (CutLeader Leader, HeldState State)[] open =
             [.. leaders.Zip(states).Where(one => one.Second is { } state && rules.IsHoldGood(state.HasAdvanced)).Select(static one => (one.First, one.Second!))];
         List<(CutLeader, GroupImage)> confirmed = [];
@@ -38,7 +38,7 @@ internal sealed class SiloCut(int attempt, IReadOnlyList<CutLeader> leaders, Tim
         {
             await Task.Delay(pause, time);
             (CutLeader Leader, HeldState State)[] asked = open;
-            bool?[] verdicts = await AskAsync([.. asked.Select(static one => one.Leader)], (place, core, _) => core.HasLedThrough(asked[place].State));
+            bool?[] verdicts = await AskAsync([.. asked.Select(static one => one.Leader)], (place, core, _) => core.CommitHold.HasLedThrough(asked[place].State));
             confirmed.AddRange(asked.Where((_, place) => verdicts[place] == true).Select(static one => (one.Leader, one.State.Image)));
             open = [.. asked.Where((_, place) => verdicts[place] is null)];
         }
