@@ -13,7 +13,7 @@ public sealed class ScenarioErrorTests
     [InlineData("just words", "1:1: is 'just words'; did you mean { steps: ... }?")]
     [InlineData(
         "- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, narrated, model, worlds, exact, byHand, rules,")]
-    [InlineData("name: [", "2:1: this is not valid YAML, because the parser did not find")]
+    [InlineData("name: [", "2:1: this is not valid YAML, because while parsing a node, did not find")]
     [InlineData("name: \"a", "1:7: this is not valid YAML")]
     [InlineData("a: &x 1\nb: *x", "1:4: '&x': anchors are not allowed")]
     [InlineData("a: &x 1\nb: *x", "2:4: '*x' stands for something elsewhere: write it out")]

@@ -21,6 +21,9 @@ internal sealed partial class YamlReader
     /// <summary>The file is read again for each sentence that needs quotes.</summary>
     private const int MaxRepairs = 50;
 
+    private const string Remedy = "indent with spaces, close brackets and quotes, and put text with a colon in quotes, "
+        + "or an inner mapping in braces";
+
     private readonly EventParser _parser;
     private readonly ScenarioProblems _problems;
 
@@ -65,11 +68,10 @@ internal sealed partial class YamlReader
         catch (YamlException e)
         {
             // The library reports a tab at the beginning of the mapping around it.
-            (int line, int column) = IsAboutTab(e) && FirstTab(text) is { } tab
-                ? tab
-                : ((int)e.Start.Line, (int)e.Start.Column);
-            string remedy = text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "remove the lines with ```" : RemedyOf(e);
-            problems.Add(line, column, "", $"{Diagnostic.Because("this is not valid YAML", ReasonOf(e))}; {remedy}");
+            (int line, int column) = IsAboutTab(e) && FirstTab(text) is { } tab ? tab : ((int)e.Start.Line, (int)e.Start.Column);
+            string reason = (e.InnerException ?? e).Message.ReplaceLineEndings(" ").TrimEnd('.');
+            string remedy = text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "remove the lines with ```" : Remedy;
+            problems.Add(line, column, "", $"{Diagnostic.Because("this is not valid YAML", reason)}; {remedy}");
             return null;
         }
     }
@@ -92,15 +94,7 @@ internal sealed partial class YamlReader
         @"^(?<key>[ -]*(title|lesson|say|ask|notes): +)(?<sentence>[^ '""|>].*:(\s.*)?)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex SentenceWithColon();
 
-    private static string RemedyOf(YamlException e) => e.Message switch
-    {
-        _ when IsAboutTab(e) => "use spaces to indent",
-        var reason when reason.Contains("invalid mapping", StringComparison.Ordinal) =>
-            "put text with a colon in quotes, and an inner mapping in braces, as in when: { leader: agreed }",
-        _ => "check the indentation, brackets and quotes",
-    };
-
-    /// <summary>The library's errors have no codes. This only chooses the words and the position of a refusal.</summary>
+    /// <summary>The library's errors have no codes. This only chooses the position of a refusal.</summary>
     private static bool IsAboutTab(Exception e) => e.Message.Contains(" tab", StringComparison.Ordinal);
 
     /// <summary>The first tab that indents a line.</summary>
@@ -117,21 +111,6 @@ internal sealed partial class YamlReader
         }
 
         return null;
-    }
-
-    /// <summary>The library's sentence, with the inner one where the outer says nothing.</summary>
-    private static string ReasonOf(YamlException e)
-    {
-        string reason = (e.InnerException ?? e).Message.ReplaceLineEndings(" ").TrimEnd('.');
-        if (IsAboutTab(e.InnerException ?? e))
-        {
-            return "the line is indented with a tab";
-        }
-
-        // The library's sentences have no subject: "While parsing a node, did not find expected node content".
-        return reason.Split(", ", 2) is [var during, var finding] && finding.Split(' ')[0] is "found" or "did" or "could"
-            ? $"the parser {finding} {Prose.Clause(during)}"
-            : reason;
     }
 
     private static (int Line, int Column) PlaceOf(ParsingEvent at) => ((int)at.Start.Line, (int)at.Start.Column);
