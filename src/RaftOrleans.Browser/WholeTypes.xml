@@ -1,6 +1,6 @@
 <!-- The site drops the types that it never uses. All others stay whole, because JSON finds their members by reflection. -->
 <linker>
-  <assembly fullname="RaftOrleans.Core">
+  <assembly fullname="RaftOrleans.Abstractions">
     <type fullname="RaftOrleans*" preserve="all" required="false" />
   </assembly>
   <assembly fullname="RaftOrleans.Library">

@@ -8,7 +8,7 @@ namespace RaftOrleans.Architecture.Tests;
 internal sealed partial class FolderGraph(string project, params string[] wings)
 {
     private readonly Dictionary<string, HashSet<string>> _uses =
-        TypeReferences.Of(Path.Combine(AppContext.BaseDirectory, $"{project}.dll"));
+        TypeReferences.Of(Path.Combine(AppContext.BaseDirectory, $"{Repository.Projects("src").Single(one => one.Name == project).Assembly}.dll"));
 
     /// <summary>The folders that declare a type, by its name. The debug symbols name no file for an interface.</summary>
     public ILookup<string, string> Folders { get; } = (

@@ -14,8 +14,8 @@ public class NamespaceTests
         string assembly = Repository.Projects("src").Single(one => one.Name == project).Assembly;
         using ModuleDefinition module = ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, $"{assembly}.dll"));
 
-        // The compiler and Orleans generate their types in other namespaces.
-        TypeDefinition[] written = [.. module.Types.Where(static type => type.Namespace.Split('.')[0] == "RaftOrleans")];
+        // The compiler and Orleans generate their types in other namespaces. A type that is local to its file has a '<' in its name.
+        TypeDefinition[] written = [.. module.Types.Where(static type => type.Namespace.Split('.')[0] == "RaftOrleans" && type.Name[0] != '<')];
 
         Assert.NotEmpty(written);
         Assert.Empty(written.Where(type => !type.IsPublic && type.Namespace != project).Select(static type => type.FullName));

@@ -23,10 +23,10 @@ public class ReferenceTests
         Assert.NotEmpty(projects);
         foreach (var project in projects)
         {
-            // Names of assemblies are those of projects, but for the console's.
             var assembly = Path.Combine(AppContext.BaseDirectory, project.Assembly + ".dll");
             Assert.True(File.Exists(assembly), $"{assembly} is missing, so its references cannot be checked.");
-            Assert.Empty(ReferenceRules.Violations(project.Name, AssemblyReferences.Of(assembly)));
+            var used = AssemblyReferences.Of(assembly).Select(name => projects.FirstOrDefault(one => one.Assembly == name)?.Name ?? name);
+            Assert.Empty(ReferenceRules.Violations(project.Name, used));
         }
     }
 

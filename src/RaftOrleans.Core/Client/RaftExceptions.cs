@@ -49,3 +49,10 @@ public sealed class RaftQuotaExceededException(string group, long stateBytes, lo
     /// <summary>Its quota, in bytes. Each group of a grain storage has an equal share of the storage's quota.</summary>
     public long QuotaBytes { get; } = quotaBytes;
 }
+
+/// <summary>
+/// The group has answered with a failure, and continues: a handler threw an exception, a command would have left a state that cannot be kept,
+/// a node may be too old for the message, or this build has changed the stored contract of the command.
+/// </summary>
+/// <param name="message">The message of the handler's exception, or the reason with its remedy.</param>
+public sealed class RaftCommandException(string message) : RaftException(message);

@@ -54,10 +54,3 @@ public sealed class RemovedPropertiesAttribute(params string[] names) : Attribut
             .Distinct().Order(StringComparer.Ordinal),
     ];
 }
-
-/// <summary>
-/// The group has answered with a failure, and continues: a handler threw an exception, a command would have left a state that cannot be kept,
-/// a node may be too old for the message, or this build has changed the stored contract of the command.
-/// </summary>
-/// <param name="message">The message of the handler's exception, or the reason with its remedy.</param>
-public sealed class RaftCommandException(string message) : RaftException(message);

@@ -33,7 +33,7 @@ public class MessageCodecTests
     public void The_samples_cover_every_type_of_message()
     {
         IEnumerable<Type> types = typeof(Message).Assembly.GetTypes()
-            .Where(static type => type.IsSubclassOf(typeof(Message)) && !type.IsAbstract && type.IsPublic);
+            .Where(static type => type.IsSubclassOf(typeof(Message)) && !type.IsAbstract && type != typeof(GuestMessage));
         Assert.Equal(
             types.Select(static type => type.Name).Order(StringComparer.Ordinal),
             CodecGenerators.MessageKinds.Keys.Select(static type => type.Name).Order(StringComparer.Ordinal));

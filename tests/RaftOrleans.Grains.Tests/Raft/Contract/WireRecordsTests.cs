@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
+using Orleans.Serialization.Configuration;
 using Orleans.Serialization.Serializers;
 using Orleans.Serialization.TypeSystem;
 using RaftOrleans.Lab;
@@ -14,8 +15,9 @@ public sealed class WireRecordsTests
     private static readonly Type[] Interfaces =
         Array.FindAll(Own, static type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)));
 
-    private static readonly TypeConverter Names =
-        new ServiceCollection().AddSerializer(LabTypeCodec.AddTo).BuildServiceProvider().GetRequiredService<TypeConverter>();
+    private static readonly TypeConverter Names = new ServiceCollection().AddSerializer(LabTypeCodec.AddTo)
+        .Configure<TypeManifestOptions>(static options => options.AddAllowedType(typeof(ICommand<GroupStatus>[])))
+        .BuildServiceProvider().GetRequiredService<TypeConverter>();
 
     [Fact]
     public void Every_moved_type_is_found_by_its_name_on_the_wire() => Assert.All(
@@ -37,14 +39,30 @@ public sealed class WireRecordsTests
     }
 
     [Fact]
+    public void A_process_that_has_not_set_Raft_up_reads_every_public_exception()
+    {
+        using ServiceProvider plain = new ServiceCollection().AddSerializer().BuildServiceProvider();
+        Type[] exceptions = [.. OnTheWire().Where(static type => type.IsPublic && type.IsAssignableTo(typeof(Exception)))];
+
+        Assert.Contains(typeof(RaftCommandException), exceptions);
+        Assert.All(exceptions, type => Assert.Equal(type, plain.GetRequiredService<TypeConverter>().Parse(Names.Format(type))));
+    }
+
+    [Fact]
+    public void An_unknown_name_is_not_found() => Assert.False(Names.TryParse("RaftOrleans.Lab.Gone,RaftOrleans.Abstractions", out _));
+
+    [Fact]
     public void A_grain_state_in_JSON_finds_a_moved_type_by_its_earlier_name() => Assert.Equal(
         typeof(List<ClusterSilo>),
         new OrleansJsonSerializationBinder(Names, new CachedTypeResolver())
             .BindToType("System.Private.CoreLib", "System.Collections.Generic.List`1[[RaftOrleans.Lab.ClusterSilo, RaftOrleans.Abstractions]]"));
 
-    [Fact]
-    public void An_earlier_name_allows_no_type_that_is_refused_by_its_present_one() => Assert.Throws<InvalidOperationException>(
-        static () => Names.Parse("RaftOrleans.Lab.KeeperOptions,RaftOrleans.Abstractions"));
+    [Theory]
+    [InlineData("RaftOrleans.Lab.KeeperOptions")]
+    [InlineData("RaftOrleans.Lab.GroupClient")]
+    [InlineData("RaftOrleans.Core.GroupClient")]
+    public void No_name_allows_a_type_that_Orleans_refuses(string name) =>
+        Assert.Throws<InvalidOperationException>(() => Names.Parse($"{name},RaftOrleans.Abstractions"));
 
     /// <summary>Without an alias, Orleans names a method by a hash of its parameters' namespaces.</summary>
     [Fact]

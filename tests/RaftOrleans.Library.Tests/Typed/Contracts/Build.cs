@@ -45,7 +45,7 @@ internal abstract class Build
     {
         string[] libraries = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator);
         string[] needed = ["System.Private.CoreLib", "System.Runtime", "System.Collections", "System.Collections.Immutable", "System.Linq", "System.Memory",
-            "System.Runtime.Serialization.Primitives", "System.Text.Json", "RaftOrleans.Core", "RaftOrleans.Library"];
+            "System.Runtime.Serialization.Primitives", "System.Text.Json", "RaftOrleans.Abstractions", "RaftOrleans.Library"];
         CSharpCompilation compilation = CSharpCompilation.Create(
             $"Versions{Guid.NewGuid():N}",
             sources.Select(static (source, at) => $"namespace V{at} {{ {source} }}").Append(Prelude).Select(static text => CSharpSyntaxTree.ParseText(text)),

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>
 /// Gives the types of Core and Library the names by which Orleans sends them and finds them in stored states. These are the names of
-/// 0.6.0, where one assembly held both.
+/// 0.6.0, where the assembly of Core held both. Only the public types of Core have these names by themselves.
 /// </summary>
 /// <remarks>Orleans asks only for a whole name, so this also looks into arrays and the arguments of generic types.</remarks>
 internal sealed partial class WireNames(IServiceProvider services) : ITypeConverter, ITypeNameFilter
@@ -24,6 +24,8 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
         + @"(?<rest>(\+[\w`]+)*(\[(?>[^\[\]]+|(?<open>\[)|(?<-open>\]))*(?(open)(?!))\])*), ?";
 
     private static readonly Assembly[] Assemblies = [typeof(GroupStatus).Assembly, typeof(ClusterReport).Assembly];
+
+    private static readonly string[] OwnNamespaces = ["RaftOrleans.Core", "RaftOrleans.Library"];
 
     private static readonly FrozenDictionary<string, string> OtherNamespaces = new Dictionary<string, string>
     {
@@ -51,12 +53,14 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
         return present != formatted && services.GetRequiredService<TypeConverter>().TryParse(present, out type);
     }
 
-    public bool? IsTypeNameAllowed(string typeName, string assemblyName) => assemblyName == WireAssembly ? true : null;
+    /// <summary>Lets the names pass that exist only on the wire. <see cref="TryParse"/> has their present ones checked.</summary>
+    public bool? IsTypeNameAllowed(string typeName, string assemblyName) =>
+        assemblyName == WireAssembly && typeof(GroupStatus).Assembly.GetType(typeName) is null ? true : null;
 
     private static string ToWire(string names) => PresentName().Replace(names, static name =>
     {
         (string space, string type) = (name.Groups["namespace"].Value, name.Groups["type"].Value);
-        string wire = space == name.Groups["assembly"].Value ? OtherNamespaces.GetValueOrDefault(type, WireNamespace) : space;
+        string wire = OwnNamespaces.Contains(space) ? OtherNamespaces.GetValueOrDefault(type, WireNamespace) : space;
         return $"{wire}.{type}{ToWire(name.Groups["rest"].Value)},{WireAssembly}";
     });
 
@@ -66,10 +70,10 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
             : name.Value);
 
     private static Type? Find(string space, string name) => Assemblies
-        .Select(assembly => assembly.GetType($"{space}.{name}") ?? assembly.GetType($"{assembly.GetName().Name}.{name}"))
+        .Zip(OwnNamespaces, (assembly, own) => assembly.GetType($"{space}.{name}") ?? assembly.GetType($"{own}.{name}"))
         .FirstOrDefault(static type => type is not null);
 
-    [GeneratedRegex(TypeName + @"(?<assembly>RaftOrleans\.(Core|Library))(?![\w.])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(TypeName + @"RaftOrleans\.(Abstractions|Library)(?![\w.])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex PresentName();
 
     [GeneratedRegex(TypeName + @"RaftOrleans\.Abstractions(?![\w.])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
