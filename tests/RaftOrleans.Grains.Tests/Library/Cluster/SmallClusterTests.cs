@@ -89,13 +89,16 @@ public sealed class SmallClusterTests
         int before = Placements().Count();
         await Assert.ThrowsAsync<TimeoutException>(() => WriteAsync(cluster, holdsNodes ? 0 : 3));
 
+        Assert.Equal(Lines().Any(), Placements().Any());
         Assert.True(Placements().Count() == before, $"after {before} of these:\n{string.Join('\n', Placements())}");
         await cluster.StartAsync(1);
         await cluster.UntilAsync(static report => report.GroupsWithoutLeader == 0, "the group has a leader");
         await WriteAsync(cluster, holdsNodes ? 0 : 3);
 
-        IEnumerable<string> Placements() =>
-            cluster.Logged.Where(static line => line.Contains("the home of node", StringComparison.Ordinal));
+        IEnumerable<string> Lines() => cluster.Logged.Where(static line => line.Contains("the home of node", StringComparison.Ordinal));
+
+        // Orleans repeats a placement by itself, which may outlast the first write. So only the first attempts count.
+        IEnumerable<string> Placements() => Lines().Where(static line => line.Contains("Attempt: '0'", StringComparison.Ordinal));
     }
 
     /// <summary>The silos are in the order of their names. The founding seat counts as a node.</summary>
