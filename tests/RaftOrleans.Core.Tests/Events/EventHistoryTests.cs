@@ -1,6 +1,7 @@
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 
-namespace RaftOrleans.Lab.Tests.Events;
+namespace RaftOrleans.Core.Tests.Events;
 
 public class EventHistoryTests
 {

@@ -1,6 +1,6 @@
 using RaftOrleans.Consensus;
 
-namespace RaftOrleans.Lab.Tests.Options;
+namespace RaftOrleans.Core.Tests.Options;
 
 public sealed class GroupOptionsTests
 {

@@ -1,6 +1,7 @@
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 
-namespace RaftOrleans.Lab.Tests.Contract;
+namespace RaftOrleans.Core.Tests.Contract;
 
 /// <summary>Broken rules and logs to begin with.</summary>
 public sealed class GroupSpecificationTests

@@ -1,5 +1,3 @@
-using RaftOrleans.Simulation;
-
 namespace RaftOrleans.Core.Tests.Hosting;
 
 public class CallTableTests

@@ -1,6 +1,7 @@
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 
-namespace RaftOrleans.Lab.Tests;
+namespace RaftOrleans.Core.Tests;
 
 public sealed class NodeSelectorTests
 {

@@ -1,6 +1,7 @@
+using RaftOrleans.Lab;
 using RaftOrleans.Lab.Contract;
 
-namespace RaftOrleans.Lab.Tests.StateMachines;
+namespace RaftOrleans.Core.Tests.StateMachines;
 
 /// <summary>The contract of state machines for the counter.</summary>
 public sealed class CounterContractTests : StateMachineContract

@@ -1,7 +1,8 @@
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 using RaftOrleans.Lab.Contract;
 
-namespace RaftOrleans.Lab.Tests.StateMachines;
+namespace RaftOrleans.Core.Tests.StateMachines;
 
 public sealed class StateMachineRegistryTests
 {

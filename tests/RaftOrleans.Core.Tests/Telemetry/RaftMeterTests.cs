@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 
-namespace RaftOrleans.Lab.Tests.Telemetry;
+namespace RaftOrleans.Core.Tests.Telemetry;
 
 public sealed class RaftMeterTests
 {

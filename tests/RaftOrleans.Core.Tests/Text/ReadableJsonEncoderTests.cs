@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace RaftOrleans.Lab.Tests;
+namespace RaftOrleans.Core.Tests;
 
 public sealed class ReadableJsonEncoderTests
 {

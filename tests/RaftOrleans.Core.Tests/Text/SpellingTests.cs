@@ -1,4 +1,4 @@
-namespace RaftOrleans.Lab.Tests.Options;
+namespace RaftOrleans.Core.Tests.Options;
 
 public sealed class SpellingTests
 {
