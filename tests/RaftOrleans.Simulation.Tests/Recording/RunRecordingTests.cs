@@ -76,8 +76,8 @@ public sealed class RunRecordingTests
     }
 
     [Theory]
-    [InlineData("{ \"Seed\": 1 }", "missing required properties including: 'World'")]
-    [InlineData("{\n  \"Seed\": \"one\" }", "line 2, column 16: The JSON value could not be converted to System.Int64 (at Seed)")]
+    [InlineData("{ \"Seed\": 1 }", "lacks 'World', 'Commands'")]
+    [InlineData("{\n  \"Seed\": \"one\" }", "line 2, column 16: Seed is not a whole number")]
     [InlineData("{\n  \"é\" 1 }", "line 2, column 7: ")]
     public void An_invalid_recording_is_rejected_with_its_position_in_the_file(string json, string problem)
     {
