@@ -122,22 +122,22 @@ public sealed class PageActionTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_leader_whose_removal_is_not_committed_is_not_refused_as_a_leader()
+    public void A_leader_whose_removal_is_not_committed_is_not_refused_as_a_leader() => SimulatedLab.Run(new(), static async lab =>
     {
-        NodeId leader = (await Group.GetStatusAsync()).Leader;
-        foreach (NodeId other in new[] { N1, N2, N3 }.Where(node => node != leader))
-        {
-            await Group.CutAsync(leader, other);
-        }
+        // The script drives time, so that no election comes between its steps.
+        await lab.CreateGroupAsync(new GroupSpecification { Name = "leaving" });
+        await lab.DelayAsync(TimeSpan.FromSeconds(2));
+        ILabGroup group = lab.Group("leaving");
+        NodeId leader = (await group.GetStatusAsync()).Leader;
+        await group.PartitionAsync([[leader]]);
+        await group.RequestAsync(new MembershipRequest(new() { Removed = [leader] }), leader, TimeSpan.FromMilliseconds(10));
 
-        await Group.RequestAsync(new MembershipRequest(new() { Removed = [leader] }), leader, TimeSpan.FromMilliseconds(10));
+        await ForcedLeader.LeadAsync(lab, group, leader, TimeSpan.FromSeconds(1));
 
-        await ForcedLeader.LeadAsync(_lab, Group, leader, TimeSpan.FromSeconds(1));
-
-        GroupStatus status = await Group.GetStatusAsync();
+        GroupStatus status = await group.GetStatusAsync();
         Assert.Equal(leader, status.Leader);
         Assert.False(GroupMembers.Of(status.Nodes).Contains(leader));
-    }
+    });
 
     [Fact]
     public async Task A_node_that_is_no_member_is_refused_as_a_leader_for_that_reason()
