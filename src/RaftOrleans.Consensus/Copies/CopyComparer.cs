@@ -300,7 +300,7 @@ internal sealed class CopyComparer
         if (finding?.Text != _finding?.Text)
         {
             TraceKind kind = finding is null ? TraceKind.CopiesAgree : TraceKind.CopiesDiffer;
-            _node.Trace(kind, finding?.Index ?? _node.LastApplied, finding?.Text ?? "");
+            _node.Trace(kind, index: finding?.Index ?? _node.LastApplied, reason: finding?.Text ?? "");
             _differedAt = _node.Now;
             (_repairedAt, _repaired) = finding is { IsRepaired: true } ? (_node.Now, finding.Differing) : (_repairedAt, _repaired);
         }

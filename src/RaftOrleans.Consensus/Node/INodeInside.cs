@@ -71,7 +71,7 @@ internal interface INodeInside
 
     void Wake();
 
-    void Trace(TraceKind kind, long index, string reason);
+    void Trace(TraceKind kind, NodeId peer = default, long index = 0, TraceReason? reason = null);
 
     /// <summary>Leader: commits what Raft's rules allow.</summary>
     void AdvanceCommit();

@@ -6,6 +6,9 @@ public partial class RaftNode
     /// <summary>A copy is behind if it lacks a committed entry of this age, or has been silent for this long.</summary>
     internal static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(3);
 
+    /// <summary>A follower that has not answered for this time has more than a pause.</summary>
+    private static readonly TimeSpan AwayAfter = TimeSpan.FromSeconds(10);
+
     /// <summary>Whether a leader looks for followers that have forgotten entries. A host that can replace them turns this on.</summary>
     internal bool ChecksMemory { get; set; }
 
@@ -21,6 +24,10 @@ public partial class RaftNode
     /// <summary>Leader: whether a member cannot stand in for a lost one at once.</summary>
     internal bool IsBehind(NodeId member) => FindPeer(member) is not { MatchIndex: > 0 } peer || Lags(peer.MatchIndex)
         || PresenceOf(member) == ServerPresence.Absent || (!IsAsleep && _now - peer.LastContact >= Slowed(MaxLag));
+
+    /// <summary>Whether this node leads, and knows that the node with a number does not run. Any thread may ask.</summary>
+    internal bool IsAway(int number) => Role == Role.Leader && Array.Exists(_peers, peer => peer.Id.Number == number
+        && (PresenceOf(peer.Id) == ServerPresence.Absent || (!IsAsleep && _now - peer.LastContact >= AwayAfter)));
 
     /// <summary>Leader: whether a member has lost entries that it had acknowledged in this leadership.</summary>
     internal bool HasForgotten(NodeId member) => FindPeer(member) is { HasForgotten: true };

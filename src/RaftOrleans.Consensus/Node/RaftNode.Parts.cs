@@ -1,7 +1,7 @@
 namespace RaftOrleans.Consensus;
 
 /// <content>The parts that are not Raft: how the host reaches them, and how they reach the node.</content>
-public partial class RaftNode : INodeInside
+public partial class RaftNode : IStateOwner
 {
     /// <summary>A leader's part in a backup.</summary>
     internal CommitHold CommitHold => _hold ??= new CommitHold(this);
@@ -21,6 +21,9 @@ public partial class RaftNode : INodeInside
     /// <summary>Whether the node keeps a second instance of its state.</summary>
     internal bool HasStandby => _standby.Exists;
 
+    /// <inheritdoc cref="VariantAdvisor.Overruled"/>
+    internal string? Overruled => _advisor?.Overruled;
+
     TimeSpan INodeInside.Now => _now;
 
     Progress[] INodeInside.Peers => _peers;
@@ -29,7 +32,7 @@ public partial class RaftNode : INodeInside
 
     long INodeInside.SnapshotIndex => SnapshotIndex;
 
-    long INodeInside.AppliedAtMost => AppliedAtMost;
+    long INodeInside.AppliedAtMost => _lender.AppliedAtMost;
 
     bool INodeInside.IsStateLent => IsStateLent;
 
@@ -39,7 +42,7 @@ public partial class RaftNode : INodeInside
 
     bool INodeInside.IsTransferring => _transfer is not null;
 
-    bool INodeInside.CannotTakeSnapshot => _writing.Failure is not null || _state.Machine is IPreviewsLog { Objection: not null };
+    bool INodeInside.CannotTakeSnapshot => _compactor.Failure is not null || _state.Machine is IPreviewsLog { Objection: not null };
 
     long INodeInside.AcknowledgedRound => _quorums.Reached(_round, static peer => peer.AcknowledgedRound);
 
@@ -47,8 +50,21 @@ public partial class RaftNode : INodeInside
 
     bool INodeInside.IsHeartbeatDue { get => _isHeartbeatDue; set => _isHeartbeatDue = value; }
 
-    /// <summary>The entry after which a digest of the state is wanted next.</summary>
-    private long NextDigest => _copies?.NextAsked ?? long.MaxValue;
+    bool IStateOwner.HasHelpfulHost => _hasHelpfulHost;
+
+    IStateHome? IStateOwner.Home => Home;
+
+    CopyComparer? IStateOwner.Copies => _copies;
+
+    SafetyRules IStateOwner.LaterRules => LaterRules;
+
+    bool IStateOwner.HasCaughtUp => HasCaughtUp;
+
+    long IStateOwner.Round => _round;
+
+    private protected StorageQueue Storage => _storage;
+
+    private protected Outbox Outbox => _outbox;
 
     private bool IsReplayInDoubt => _past is { IsReplayInDoubt: true };
 
@@ -80,7 +96,7 @@ public partial class RaftNode : INodeInside
 
     void INodeInside.Wake() => Wake();
 
-    void INodeInside.Trace(TraceKind kind, long index, string reason) => Trace(kind, index: index, reason: reason);
+    void INodeInside.Trace(TraceKind kind, NodeId peer, long index, TraceReason? reason) => Trace(kind, peer, index, reason);
 
     void INodeInside.AdvanceCommit() => AdvanceCommit();
 
@@ -100,20 +116,15 @@ public partial class RaftNode : INodeInside
 
     void INodeInside.HandOut(SnapshotWork work) => _snapshotWork.Add(work);
 
-    bool INodeInside.TryHandOut(StateToHash work)
-    {
-        if (!work.IsFrozen && _lends)
-        {
-            Lend(work);
-            return true;
-        }
+    bool INodeInside.TryHandOut(StateToHash work) => _scheduler.TryHandOut(work);
 
-        if (work.IsFrozen && _hasHelpfulHost && (_lends || work.Snapshot.EstimatedBytes >= OwnCopy.LargeState))
-        {
-            _snapshotWork.Add(work);
-            return true;
-        }
+    void IStateOwner.Send(Message message) => Send(message);
 
-        return false;
-    }
+    void IStateOwner.SendAfter(long ticket, Message message) => SendAfter(ticket, message);
+
+    /// <summary>Only for a <see cref="GuestRaftNode"/>, which decides these by itself.</summary>
+    private protected void ShowHardState(HardState state) => _hardState = state;
+
+    /// <inheritdoc cref="ShowHardState"/>
+    private protected void ShowElectionDeadline(TimeSpan deadline) => _electionDeadline = deadline;
 }

@@ -102,6 +102,17 @@ public partial class RaftNode
         Trace(TraceKind.TransferEnded, transfer.Target, reason: answer.Reason ?? "");
     }
 
+    /// <summary>Leader: begins a transfer to the node that its variant names.</summary>
+    private void HandOverIfWanted()
+    {
+        if (_advisor is not null && _transfer is null && HasCommittedInTerm && IsMembershipSettled
+            && _advisor.ChooseSuccessor() is { } target)
+        {
+            Wake();
+            BeginTransfer(proposal: null, target);
+        }
+    }
+
     private void Hold(Queue<HeldProposal> queue, HeldProposal held)
     {
         queue.Enqueue(held);

@@ -65,6 +65,7 @@ public partial class RaftNode
     private TimeSpan _started;
     private TimeSpan _leaderContact = TimeSpan.MinValue; // when a leader was last heard
     private (long Term, long Commit) _firstHeard; // what the leader of a term had committed when it was first heard
+    private long _firstMatch = long.MaxValue; // the last committed entry that its log had when it first matched a leader's
     private TimeSpan _electionDeadline;
     private (TimeSpan SetAt, TimeSpan Timeout) _electionTimer;
     private int _elections; // started since it last knew a leader
@@ -101,30 +102,15 @@ public partial class RaftNode
     private Progress[] _peers = []; // the other members, and what a leader knows of each
     private Quorums _quorums = null!; // the sets of voters that decide
     private readonly CheckedVariant? _variant; // changes some decisions, for an experiment
-    private readonly VariantMemory? _variantMemory; // null unless that variant looks at the node
+    private readonly VariantAdvisor? _advisor; // null unless that variant looks at the node
 
-    // ---- Snapshots --------------------------------------------------------------------------------------------------
-    private long _bytesSinceSnapshot; // of commands that were applied
-    private long _appliedBytes; // the memory of all entries that it has applied since it started
-    private bool _isSnapshotWanted; // whether the host has asked for one
-    private bool _isTrimWanted; // whether no entries stay behind that one
-    private IncomingSnapshot? _incoming; // the pieces that have come from a leader
-    private SnapshotToInstall? _installing; // a leader's whole snapshot, which the host reads
-    private SnapshotToTake? _taking; // its own snapshot, which the host turns into bytes
-    private BackOff _writing; // of attempts to write its own snapshot
-    private BackOff _reading; // of attempts to read a leader's snapshot
-
-    // ---- Lending the state ------------------------------------------------------------------------------------------
-    private bool _lends; // whether the host does all work on the state
-    private StateLoan? _loan; // the work that has the state now
-    private bool _isLoanOver; // whether the host has reported its end
-    private TimeSpan _restUntil; // no snapshot is due before
-    private long _unappliedBytes; // of committed commands up to _countedIndex that wait for the state machine
-    private long _commitAtHeartbeat; // the commit index after the last message without entries
-    private long _firstMatch = long.MaxValue; // the last committed entry that its log had when it first matched a leader's
-    private long _countedIndex;
-    private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
-    private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
+    // ---- Parts that work on the state and its snapshots -------------------------------------------------------------
+    private readonly LogGrowth _growth;
+    private readonly StateLender _lender;
+    private readonly Compactor _compactor;
+    private readonly SnapshotSender _sender;
+    private readonly SnapshotReceiver _receiver;
+    private readonly StateScheduler _scheduler;
 
     // ---- Parts that are not Raft, with their own state --------------------------------------------------------------
     private readonly StandbyKeeper _standby;
@@ -136,6 +122,7 @@ public partial class RaftNode
     // Invariant: reads wait for a round only on a leader.
     private readonly PendingProposals _proposals = new();
     private readonly Queue<HeldProposal> _heldProposals = new(); // they wait until the leadership is handed over
+    private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
     private long _heldBytes;
     private readonly Queue<PendingRead> _newReads = new(); // leader: no round was opened for them yet
     private readonly Queue<PendingRead> _unconfirmedReads = new(); // leader: their rounds are under way, in order
@@ -158,7 +145,6 @@ public partial class RaftNode
     private readonly List<(long, ReadAnswer)> _readAnswers = [];
     private readonly List<SnapshotWork> _snapshotWork = [];
     private readonly List<TraceEvent> _trace = [];
-    private StateLoan? _newLoan;
     private Snapshot? _installed; // a leader's snapshot that has replaced the state
     private bool _hasMoreToApply; // whether the last call of Collect left committed entries for the next
 
@@ -204,7 +190,7 @@ public partial class RaftNode
         _options = options;
         _rules = rules ?? SafetyRules.Standard;
         _variant = KnownVariants.Find(options.Variant);
-        _variantMemory = _variant is { SeesNodes: true } ? new VariantMemory(now) : null;
+        _advisor = _variant is { SeesNodes: true } ? new VariantAdvisor(this, _variant, now) : null;
         LaterRules = _rules;
         _random = new DeterministicRandom(seed);
         _state = new ReplicatedState(machine, _rules);
@@ -223,6 +209,12 @@ public partial class RaftNode
 
         _storage = new StorageQueue(_log, _rules);
         _outbox = new Outbox(_rules);
+        _growth = new LogGrowth(this);
+        _lender = new StateLender(this, _growth);
+        _sender = new SnapshotSender(this, _growth, _rules);
+        _receiver = new SnapshotReceiver(this, _storage, _lender);
+        _compactor = new Compactor(this, _growth, _lender, _standby, _sender);
+        _scheduler = new StateScheduler(this, _lender, _standby, _compactor, _sender, _receiver);
         _founders = founders;
         _memberships = new MembershipHistory(founders, 0);
         Restore(state.Snapshot);
@@ -238,10 +230,10 @@ public partial class RaftNode
     public Role Role { get; private set; }
 
     /// <summary>The leader of the current term, as far as the node knows.</summary>
-    public NodeId Leader { get; private set; }
+    public NodeId Leader { get; private protected set; }
 
     /// <summary>Index of the last entry known to be committed; never goes back while the node runs.</summary>
-    public long CommitIndex { get; private set; }
+    public long CommitIndex { get; private protected set; }
 
     /// <summary>Index of the last applied entry; at most <see cref="CommitIndex"/>.</summary>
     public long LastApplied { get; private set; }
@@ -340,7 +332,7 @@ public partial class RaftNode
     /// <remarks>A node with a planted bug continues, so that the laboratory can show the consequences.</remarks>
     private void Invariant(bool holds, [CallerArgumentExpression(nameof(holds))] string condition = "")
     {
-        if (!holds && ChecksInvariants && _rules == SafetyRules.Standard && this is not Guest)
+        if (!holds && ChecksInvariants && _rules == SafetyRules.Standard && this is not GuestRaftNode)
         {
             throw new UnreachableException($"{Id} has broken an invariant: {condition}");
         }

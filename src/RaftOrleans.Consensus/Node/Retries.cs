@@ -33,9 +33,9 @@ internal struct Retries
     public void Sent(long bytes) => Bytes += bytes;
 
     /// <summary>Notes that the follower answers and lacks what it was sent. The first loss may be the network's, so it causes no pause.</summary>
-    public void Lost()
+    public void Lost(SafetyRules rules)
     {
-        if (Bytes > _bytesAtLastLoss)
+        if (!rules.MaySendAgain(0, Bytes) && Bytes > _bytesAtLastLoss)
         {
             _pause = (int)Math.Min(_nextPause, Math.Clamp((Bytes - _bytesAtLastLoss) / BytesPerHeartbeat, MaxPauseAfterLittle, MaxPause));
             _nextPause = Math.Clamp(_nextPause * PauseGrowth, PauseGrowth, MaxPause);

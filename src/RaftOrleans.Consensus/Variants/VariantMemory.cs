@@ -5,20 +5,11 @@ namespace RaftOrleans.Consensus;
 /// <param name="Echo">The receiver's last <paramref name="SentAt"/>, plus the time for which the sender has had it.</param>
 internal sealed record VariantNote(long? Told, TimeSpan SentAt, TimeSpan? Echo);
 
-/// <summary>What a node remembers only for its variant.</summary>
+/// <summary>What a node remembers of its peers, only for its variant.</summary>
 /// <param name="started">An echo from before may belong to another clock.</param>
 internal sealed class VariantMemory(TimeSpan started)
 {
     private readonly Dictionary<NodeId, (TimeSpan At, VariantNote? Note, TimeSpan? RoundTrip)> _contacts = [];
-
-    /// <inheritdoc cref="VariantNode.Timeouts"/>
-    public int Timeouts { get; set; }
-
-    /// <summary>When a leader may next try to hand over.</summary>
-    public TimeSpan HandsOverAt { get; set; } = TimeSpan.MinValue;
-
-    /// <summary>The first answer of the variant that the node has not followed, with the reason; or null.</summary>
-    public string? Overruled { get; set; }
 
     public void Take(Message message, TimeSpan now)
     {

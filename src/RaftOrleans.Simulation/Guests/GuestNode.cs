@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace RaftOrleans.Simulation;
 
 /// <summary>A node of the user in a simulated process. It hands inputs on, and shows the world what comes back.</summary>
-internal sealed class GuestNode : RaftNode.Guest
+internal sealed class GuestNode : GuestRaftNode
 {
     private readonly IGuestNode _node;
     private readonly World _world;

@@ -45,7 +45,8 @@ internal sealed class StandbyKeeper(INodeInside node, SafetyRules rules)
         {
             _standby = null;
         }
-        else if (_standby is null && StateBytes >= large && hasHelpfulHost && node.State is { IsFreezable: false, Machine: IHasStandby origin })
+        else if (_standby is null && StateBytes >= large && hasHelpfulHost
+            && node.State is { IsFreezable: false, Machine: IHasStandby origin })
         {
             _standby = new Standby(origin, rules, node.Snapshot);
             Begin(job: null);
@@ -104,7 +105,7 @@ internal sealed class StandbyKeeper(INodeInside node, SafetyRules rules)
         {
             (_standby, StateBytes) = (null, 0);
             string reason = $"its standby has failed, so calls wait for the next snapshot: {MachineFailures.Describe(error)}";
-            node.Trace(TraceKind.SnapshotFailed, node.LastApplied, reason);
+            node.Trace(TraceKind.SnapshotFailed, index: node.LastApplied, reason: reason);
         }
     }
 
