@@ -5,104 +5,53 @@ namespace RaftOrleans.Core;
 /// their outcome is known, and ends each call in time. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A call waits in its <see cref="Lane"/> until the window has room, and then travels in an <see cref="Attempt"/>. A slow attempt is not
-/// repeated: the client probes the nodes, and repeats it only if the leader has changed or the attempt seems lost. Any attempt can bring
-/// the answer. This file has the calls of applications, which throw if they fail.
+/// This type has the kinds of calls, and <see cref="CallPump"/> carries them out. Those of applications throw if they fail. Those of
+/// <see cref="IRaftGroup"/> return their outcome, and can address one node.
 /// </remarks>
-internal sealed partial class GroupClient : IThreadPoolWorkItem
+internal sealed class GroupClient
 {
-    /// <summary>How long the client's own session lives without a command. A later command opens another one.</summary>
-    private static readonly TimeSpan SessionLifetime = TimeSpan.FromMinutes(10);
-
-    private static readonly TimeSpan OpenWithin = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan CloseWithin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan ExplainWithin = TimeSpan.FromSeconds(2);
 
-    private readonly INodeTransport _transport;
-    private readonly ClientRuntime _runtime;
-    private readonly ClientOptions _options;
-    private readonly long _startedAt;
-    private readonly Lock _lock = new();
-
-    // ---- Calls ------------------------------------------------------------------------------------------------------
-    private readonly LinkedList<PendingCall> _open = [];
-    private readonly Lane _commands;
-    private readonly Lane _reads = new(maxAttempts: 1_024, maxCallsPerAttempt: 1) { IsForReads = true };
-    private readonly Lane _staleReads = new(maxAttempts: 1_024, maxCallsPerAttempt: 1) { IsForReads = true };
-    private readonly Lane _requests = new(maxAttempts: 256, maxCallsPerAttempt: 1);
-    private readonly Lane[] _lanes;
-    private int _undelivered; // answers that wait for a thread; their callers will probably call again at once
-    private long _lonelyAttempts = LonelyAttempts; // attempts in a row with one command that overlapped with no other
-    private bool _isPosted; // whether the client is queued to send
-    private string? _stopReason;
-
-    // ---- The group --------------------------------------------------------------------------------------------------
-    private readonly LeaderTracker _tracker;
-    private readonly LeaderSearch _search;
-    private GroupShape? _shape;
-    private TimeSpan _describedAt = TimeSpan.MinValue; // when the latest successful question for the shape was asked
-    private bool _isDescribing;
-    private SharedSession? _session;
-    private bool _isOpening;
-    private (Task<string> Text, TimeSpan At)? _explanation;
-    private string? _lastFailure; // of the transport, since the last answer
-
-    // ---- Time -------------------------------------------------------------------------------------------------------
-    private readonly ITimer _timer;
-    private readonly TimeSpan?[] _probedAt = new TimeSpan?[GroupSpecification.MaxNodes + 1]; // the oldest unanswered probe of each node
-    private readonly TimeSpan?[] _heardAt = new TimeSpan?[GroupSpecification.MaxNodes + 1]; // when the latest answered probe was sent
-    private TimeSpan _timerDue = TimeSpan.MaxValue;
-    private TimeSpan _firstDeadline = TimeSpan.MaxValue;
-    private TimeSpan _nextProbes = TimeSpan.MinValue;
-    private TimeSpan _relayProbedAt = TimeSpan.MinValue;
-    private Route? _unansweredRelay;
+    private readonly CallPump _pump;
+    private readonly ClientFailures _failures;
 
     public GroupClient(string name, INodeTransport transport, ClientRuntime runtime, ClientOptions options)
     {
-        (Name, _transport, _runtime, _options) = (name, transport, runtime, options);
-        _startedAt = Time.GetTimestamp();
-        _tracker = new LeaderTracker(transport.IsAbsent);
-        _search = new LeaderSearch(options.Searches, place => Later(() => SearchAfterAsync(place)));
-        _commands = new Lane(options.Duties.LimitsCalls() ? options.MaxBatchesInFlight : int.MaxValue, options.MaxCommandsPerBatch);
-        _lanes = [_requests, _commands, _reads, _staleReads];
-        Floor = new VersionFloor(Time, options.Duties);
-
-        // The ticks do not belong to the caller that has created the client.
-        using (ExecutionContext.SuppressFlow())
-        {
-            _timer = Time.CreateTimer(static client => ((GroupClient)client!).OnTimer(), this, Never, Never);
-        }
+        Name = name;
+        Floor = new VersionFloor(runtime.Time, options.Duties);
+        _pump = new CallPump(name, transport, runtime, options, Floor);
+        _failures = new ClientFailures(name, _pump);
     }
 
     public string Name { get; }
 
-    public TimeProvider Time => _runtime.Time;
+    public ClientOptions Options => _pump.Options;
+
+    public TimeProvider Time => _pump.Runtime.Time;
 
     /// <summary>How long a call may take.</summary>
-    public TimeSpan Timeout => _options.Timeout;
+    public TimeSpan Timeout => Options.Timeout;
 
     /// <inheritdoc cref="SearchBudget.Surveys"/>
-    public AsyncGate? Surveys => _options.Searches?.Surveys;
+    public AsyncGate? Surveys => Options.Searches?.Surveys;
 
     /// <summary>The floor for the ETags or tokens of this group.</summary>
     public VersionFloor Floor { get; }
 
     /// <summary>The monotonic clock of deadlines.</summary>
-    public TimeSpan Now => Time.GetElapsedTime(_startedAt);
+    public TimeSpan Now => _pump.Now;
 
     /// <summary>The calls that wait, the oldest first.</summary>
     public IReadOnlyList<PendingCall> OpenCalls
     {
         get
         {
-            lock (_lock)
+            lock (_pump.Lock)
             {
-                return [.. _open];
+                return _pump.Calls.Where(static _ => true);
             }
         }
     }
-
-    private static TimeSpan Never => System.Threading.Timeout.InfiniteTimeSpan;
 
     /// <summary>Has a command applied once, in the session that all callers share.</summary>
     /// <param name="deadline">When to give up, by <see cref="Now"/>; null for <see cref="Timeout"/> from now.</param>
@@ -110,11 +59,13 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     /// <returns>The answer of the state machine.</returns>
     /// <exception cref="TimeoutException">The time is up; the message says whether the command may still be applied.</exception>
     /// <exception cref="RaftException">The client is overloaded, the group rejects the command, or the outcome cannot be found out.</exception>
-    public async Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null, long? floor = null)
+    public async Task<ReadOnlyMemory<byte>> SendAsync(
+        ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null, long? floor = null)
     {
-        PendingCall call = new(this) { Command = command, Floor = floor, UsesOwnSession = true, IsPatient = true, Deadline = deadline ?? Now + Timeout };
+        PendingCall call =
+            new(_pump) { Command = command, Floor = floor, UsesOwnSession = true, IsPatient = true, Deadline = deadline ?? Now + Timeout };
         ProposalAnswer answer = await WriteAsync(call, cancellationToken);
-        return answer.Outcome == ProposalOutcome.Applied ? answer.Result : throw await FailureAsync(call);
+        return answer.Outcome == ProposalOutcome.Applied ? answer.Result : throw await _failures.OfAsync(call);
     }
 
     /// <summary>Has a command applied once in a session of the caller, which is never replaced.</summary>
@@ -123,12 +74,12 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     public async Task<ReadOnlyMemory<byte>?> SendAsync(
         SharedSession session, ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null)
     {
-        PendingCall call = new(this) { Command = command, Session = session, IsPatient = true, Deadline = deadline ?? Now + Timeout };
+        PendingCall call = new(_pump) { Command = command, Session = session, IsPatient = true, Deadline = deadline ?? Now + Timeout };
         return await WriteAsync(call, cancellationToken) switch
         {
             { Outcome: ProposalOutcome.Applied } answer => answer.Result,
-            { Outcome: ProposalOutcome.SessionExpired } or { Reason: SessionEnded } => default(ReadOnlyMemory<byte>?),
-            _ => throw await FailureAsync(call),
+            { Outcome: ProposalOutcome.SessionExpired } or { Reason: ReplyReader.SessionEnded } => default(ReadOnlyMemory<byte>?),
+            _ => throw await _failures.OfAsync(call),
         };
     }
 
@@ -137,9 +88,11 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     /// <exception cref="TimeoutException">The time is up.</exception>
     public async Task<SharedSession> OpenSessionAsync(TimeSpan lifetime, CancellationToken cancellationToken)
     {
-        PendingCall call = NewOpening(lifetime, Now + Timeout);
+        PendingCall call = _pump.Session.NewOpening(lifetime, Now + Timeout);
         ProposalAnswer answer = await WriteAsync(call, cancellationToken);
-        return answer.Outcome == ProposalOutcome.Applied ? new SharedSession(SessionOptions.NumberIn(answer)) : throw await FailureAsync(call);
+        return answer.Outcome == ProposalOutcome.Applied
+            ? new SharedSession(SessionOptions.NumberIn(answer))
+            : throw await _failures.OfAsync(call);
     }
 
     /// <summary>Answers a query.</summary>
@@ -148,21 +101,142 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     public async Task<ReadAnswer> AskAsync(
         ReadOnlyMemory<byte> query, ReadConsistency consistency, CancellationToken cancellationToken, TimeSpan? deadline = null)
     {
-        PendingCall call = new(this) { Query = new ReadRequest(query, consistency), IsPatient = true, Deadline = deadline ?? Now + Timeout };
-        await Submit(call, cancellationToken);
-        return call.IsLate ? throw await FailureAsync(call) : call.Read.OrThrow();
+        PendingCall call =
+            new(_pump) { Query = new ReadRequest(query, consistency), IsPatient = true, Deadline = deadline ?? Now + Timeout };
+        await _pump.Submit(call, cancellationToken);
+        return call.IsLate ? throw await _failures.OfAsync(call) : call.Read.OrThrow();
     }
 
     /// <inheritdoc cref="INodeTransport.GetStatusAsync"/>
-    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) => _transport.GetStatusAsync(cancellationToken);
+    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) => _pump.Transport.GetStatusAsync(cancellationToken);
+
+    /// <summary>Answers a linearizable query on which a lease depends, even if the client refuses other calls.</summary>
+    /// <exception cref="LabException">The time is up, or the state machine has thrown.</exception>
+    public async Task<ReadAnswer> AskUrgentlyAsync(ReadOnlyMemory<byte> query, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        ReadRequest read = new(query, ReadConsistency.Linearizable);
+        PendingCall call = new(_pump) { Query = read, IsPatient = true, IsUrgent = true, Deadline = deadline };
+        await _pump.Submit(call, cancellationToken);
+        return call.IsLate ? throw new LabException(LabFailure.TimedOut, $"group '{Name}' did not answer in time") : call.Read.OrThrow();
+    }
+
+    /// <inheritdoc cref="IRaftGroup.ProposeAsync"/>
+    public Task<ProposalAnswer> ProposeAsync(
+        ReadOnlyMemory<byte> command, NodeId? via, TimeSpan within, CancellationToken cancellationToken) =>
+        WriteAsync(new PendingCall(_pump) { Command = command, Deadline = After(within) }, via, cancellationToken);
+
+    /// <summary>Has a command applied once in the client's own session, and also returns its place there.</summary>
+    public async Task<(ProposalAnswer Answer, CommandHeader Header)> ProposeOnceAsync(ReadOnlyMemory<byte> command, TimeSpan within)
+    {
+        PendingCall call = new(_pump) { Command = command, UsesOwnSession = true, Deadline = After(within) };
+        return (await WriteAsync(call, CancellationToken.None), call.Header);
+    }
+
+    /// <inheritdoc cref="IRaftGroup.RequestAsync"/>
+    public Task<ProposalAnswer> RequestAsync(LeaderRequest request, NodeId? via, TimeSpan within, CancellationToken cancellationToken)
+    {
+        TimeSpan deadline = After(within);
+        PendingCall call = request switch
+        {
+            SessionCommandRequest sent =>
+                new(_pump) { Command = sent.Command, Header = new(sent.Session, sent.Sequence, sent.FirstOutstanding), Deadline = deadline },
+            NamedCommandRequest named => new(_pump) { Command = named.Command, Header = CommandHeader.Of(named.Id), Deadline = deadline },
+            _ => new(_pump) { Request = request, Deadline = deadline },
+        };
+        return request.Validate() is { } problem
+            ? Task.FromException<ProposalAnswer>(new LabException(LabFailure.Invalid, problem))
+            : WriteAsync(call, via, cancellationToken);
+    }
+
+    /// <inheritdoc cref="IRaftGroup.ReadAsync(ReadRequest, NodeId?, TimeSpan?, CancellationToken)"/>
+    public async Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via, TimeSpan within, CancellationToken cancellationToken)
+    {
+        PendingCall call = new(_pump) { Query = request, Deadline = After(within) };
+        if (via is { } node)
+        {
+            return (await AskNodeAsync(call, node, cancellationToken))?.Read.OrThrow() ?? call.Read;
+        }
+
+        await _pump.Submit(call, cancellationToken);
+        return call.Read.OrThrow();
+    }
+
+    /// <inheritdoc cref="ShapeLookup.CheckAsync"/>
+    public ValueTask<NodeId> CheckAsync(NodeId node, int commandBytes, CancellationToken cancellationToken) =>
+        _pump.Shape.CheckAsync(node, commandBytes, cancellationToken);
+
+    /// <inheritdoc cref="ShapeLookup.Forget"/>
+    public void Forget() => _pump.Shape.Forget();
+
+    /// <summary>Passes on what the caller has learned in another way, which saves the next call a search.</summary>
+    public void Hint(NodeId node, NodeHint hint)
+    {
+        lock (_pump.Lock)
+        {
+            node = node.WithoutIncarnation();
+            if (hint == NodeHint.Silent)
+            {
+                _pump.Tracker.IsSilent(node, Now);
+            }
+            else if (hint == NodeHint.Running)
+            {
+                _pump.Tracker.MayAnswer(node);
+            }
+            else if (_pump.Tracker.Leader?.Node != node)
+            {
+                _pump.Tracker.Leads(new Route(node));
+            }
+        }
+    }
+
+    /// <summary>Ends the calls that have a token as if their time were up, for a caller with a clock of its own.</summary>
+    /// <returns>False if there is none. A call to a single node does not wait here.</returns>
+    public bool ExpireCallsOf(CancellationToken cancellationToken)
+    {
+        lock (_pump.Lock)
+        {
+            List<PendingCall> calls = _pump.Calls.Where(call => call.Cancellation.Token == cancellationToken);
+            calls.ForEach(_pump.Calls.Expire);
+            return calls.Count > 0;
+        }
+    }
+
+    /// <summary>Whether most nodes have answered a recent probe. If calls wait all the same, the group is electing.</summary>
+    public bool ReachesMajority(TimeSpan within)
+    {
+        lock (_pump.Lock)
+        {
+            return _pump.Prober.HasHeardMajority(Now - within);
+        }
+    }
+
+    /// <param name="waitingElsewhere">Calls that the caller has accepted and not passed on yet.</param>
+    /// <exception cref="RaftOverloadedException">There is no room for one more call.</exception>
+    public void RequireRoom(int waitingElsewhere)
+    {
+        lock (_pump.Lock)
+        {
+            if (_pump.Calls.Count + waitingElsewhere >= Options.MaxWaitingCalls)
+            {
+                throw new RaftOverloadedException(Name, Options.MaxWaitingCalls);
+            }
+        }
+    }
+
+    /// <summary>Runs work on a thread that holds no lock and belongs to no grain. The work must not throw.</summary>
+    public void Run(Action work) => _pump.Later(() =>
+    {
+        work();
+        return Task.CompletedTask;
+    });
 
     /// <summary>Closes the shared session, so that the group need not remember it until it expires.</summary>
     public async Task CloseAsync()
     {
         SharedSession? session;
-        lock (_lock)
+        lock (_pump.Lock)
         {
-            (session, _session) = (_session, null);
+            session = _pump.Session.Leave();
         }
 
         try
@@ -180,95 +254,65 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
 
     /// <summary>Ends all calls, and all later ones, as if their time were up.</summary>
     /// <param name="reason">Follows the group's name in the message.</param>
-    public void Stop(string reason)
-    {
-        lock (_lock)
+    public void Stop(string reason) => _pump.Stop(reason);
+
+    /// <summary>From now on, calls <see cref="Stop"/> when calls have waited for a time in which the group has served none.</summary>
+    /// <remarks>Each call begins that time anew, and resumes a client that has stopped.</remarks>
+    /// <param name="silence">The time; a group that is known to be slow gets more.</param>
+    public void StopWhenSilent(TimeSpan silence, string reason) => _pump.StopWhenSilent(silence, reason);
+
+    /// <inheritdoc cref="ClientFailures.LateAsync"/>
+    public Task<Exception> LateAsync(string outcome) => _failures.LateAsync(outcome);
+
+    /// <inheritdoc cref="ClientFailures.NotAppliedAsync"/>
+    public Task<Exception> NotAppliedAsync() => _failures.NotAppliedAsync();
+
+    private TimeSpan After(TimeSpan within) => within > TimeSpan.MaxValue - Now ? TimeSpan.MaxValue : Now + within;
+
+    private Task<ProposalAnswer> WriteAsync(PendingCall call, NodeId? via, CancellationToken cancellationToken) =>
+        via is { } node ? WriteToNodeAsync(call, node, cancellationToken) : WriteAsync(call, cancellationToken);
+
+    private Task<ProposalAnswer> WriteAsync(PendingCall call, CancellationToken cancellationToken) =>
+        RaftActivities.AreListenedTo && Options.IsTraced ? FollowAsync(call, cancellationToken) : _pump.Submit(call, cancellationToken);
+
+    private Task<ProposalAnswer> FollowAsync(PendingCall call, CancellationToken cancellationToken) =>
+        RaftActivities.FollowAsync(Name, () =>
         {
-            _stopReason = reason;
-            while (_open.First is { } first)
-            {
-                Expire(first.Value);
-            }
-        }
-    }
+            call.Parent = RaftActivities.CurrentParent;
+            return _pump.Submit(call, cancellationToken);
+        });
 
-    /// <summary>The exception for a call whose time is up. It says what the group lacks.</summary>
-    /// <param name="outcome">What became of a command, or empty.</param>
-    public async Task<Exception> LateAsync(string outcome) => _options.Late(_stopReason is { } reason
-        ? $"group '{Name}' {reason}{outcome}"
-        : FormattableString.Invariant($"group '{Name}' did not answer within {Timeout.TotalSeconds} s: {await ExplainAsync()}{outcome}"));
+    private Task<ProposalAnswer> WriteToNodeAsync(PendingCall call, NodeId node, CancellationToken cancellationToken) =>
+        RaftActivities.FollowAsync(
+            Name, async () => await AskNodeAsync(call, node, cancellationToken) is { } reply ? reply[0] : ProposalAnswer.Unknown(NodeId.None));
 
-    /// <summary>The same for a command that no node can have got.</summary>
-    public async Task<Exception> NotAppliedAsync() => (await LateAsync("; the command was not applied")).AsNotApplied();
-
-    private PendingCall NewOpening(TimeSpan lifetime, TimeSpan deadline) => new(this)
+    /// <summary>Sends a call to one node, once.</summary>
+    /// <returns>Null if the node has not answered in time; it may have received the call.</returns>
+    private async Task<NodeReply?> AskNodeAsync(PendingCall call, NodeId node, CancellationToken cancellationToken)
     {
-        Request = new OpenSessionRequest(lifetime) { Key = _options.Duties.UsesKeys() ? _runtime.NextRandom(SessionOptions.MaxKey) : 0 },
-        IsPatient = true,
-        Deadline = deadline,
-    };
-
-    private async Task<Exception> FailureAsync(PendingCall call)
-    {
-        bool isCommand = call.Query is null && call.Request is null;
-        if (call.IsLate && isCommand && call.Unanswered <= 0)
-        {
-            return await NotAppliedAsync();
-        }
-
-        return call.IsLate ? await LateAsync(isCommand ? "; the command may still be applied" : "")
-            : call.Answer.Outcome == ProposalOutcome.Unknown ? new OutcomeUnknownException(Name, call.Answer.Reason ?? SessionEnded)
-            : new LabException(LabFailure.Conflict, $"group '{Name}' refused the {(isCommand ? "command" : "session")}: {call.Answer.Reason}");
-    }
-
-    /// <summary>Thousands of calls can time out together. They share one question for the status.</summary>
-    private Task<string> ExplainAsync()
-    {
-        TaskCompletionSource<string> text = new();
-        lock (_lock)
-        {
-            if (_explanation is { } recent && (!recent.Text.IsCompleted || Now - recent.At < TimeSpan.FromSeconds(1)))
-            {
-                return recent.Text;
-            }
-
-            _explanation = (text.Task, Now);
-        }
-
-        Later(async () => text.SetResult(await FindReasonAsync()));
-        return text.Task;
-    }
-
-    private async Task<string> FindReasonAsync()
-    {
-        if (_options.Searches is { Searching: > SearchBudget.MaxExplained and var groups })
-        {
-            return $"this process waits for the leaders of {groups} groups; `raft cluster` shows what they lack";
-        }
-
+        TimeSpan within = TimeSpan.FromMilliseconds(Math.Clamp((call.Deadline - Now).TotalMilliseconds, 0, int.MaxValue));
+        await CheckAsync(node, call.Command.Length, cancellationToken);
+        call.Parent = RaftActivities.CurrentParent;
+        NodeReply reply;
         try
         {
-            TimeSpan late = Now + ExplainWithin;
-            Task<GroupStatus> AskAsync() => Now < late ? _transport.GetStatusAsync(CancellationToken.None) : throw new TimeoutException();
-            Task<GroupStatus> asking = _options.Searches?.Explanations.RunAsync(AskAsync, CancellationToken.None) ?? AskAsync();
-            GroupStatus status = await asking.WaitAsync(ExplainWithin, Time);
-            return GroupTrouble.Explain(status, _lastFailure is { } failure
-                ? $"and calls to it fail: {failure}"
-                : $"and is overloaded, has a slow disk, or cannot be reached from here or by a {QuorumLack.Noun(status.Variant)}");
+            Route route = new(node.WithoutIncarnation());
+            Attempt attempt = new(_pump.Lanes.Requests, route, [call], Now) { Batch = AttemptBuilder.BatchOf([call]) };
+            reply = await attempt.SendAsync(_pump.Transport).WaitAsync(within, Time, cancellationToken);
         }
-        catch (Exception failure)
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
         {
-            return failure is LabException { Reason: LabFailure.NotFound }
-                ? _options.WhyMissing
-                : $"its nodes do not report their status: {failure.Message}";
+            return null;
         }
-    }
 
-    /// <summary>Starts rare work on a thread that holds no lock and belongs to no grain. The work must not throw.</summary>
-    private void Later(Func<Task> work) => _runtime.Post(new Work(work), isUrgent: false);
+        if (reply.Reach == NodeReach.NoGroup)
+        {
+            Forget();
+            throw new LabException(LabFailure.NotFound, $"there is no group '{Name}'");
+        }
 
-    private sealed class Work(Func<Task> work) : IThreadPoolWorkItem
-    {
-        public void Execute() => _ = work();
+        return reply.Reach == NodeReach.Reached
+            ? reply
+            : throw new LabException(LabFailure.Unavailable, Diagnoses.Crashed($"node {node} of group '{Name}'"));
     }
 }

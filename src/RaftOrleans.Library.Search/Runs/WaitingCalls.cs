@@ -60,5 +60,5 @@ internal static class WaitingCalls
 
     private static string InWords(TimeSpan time) => FormattableString.Invariant($"{time.TotalSeconds:0.###} s");
 
-    private static TimeSpan AgeOf(PendingCall call) => call.Client.Now - call.Arrived;
+    private static TimeSpan AgeOf(PendingCall call) => call.Pump.Now - call.Arrived;
 }

@@ -111,6 +111,19 @@ internal sealed class LeaderTracker(Func<NodeId, bool> isAbsent)
     /// <summary>A route through another node has failed.</summary>
     public void Failed(Route route) => _leader = _leader == route ? default : _leader;
 
+    /// <summary>A call has not reached its node.</summary>
+    public void Unreachable(Route route, TimeSpan now)
+    {
+        if (route.Via.IsMember)
+        {
+            Failed(route);
+        }
+        else
+        {
+            IsSilent(route.Node, now);
+        }
+    }
+
     /// <summary>The follower on this machine has refused a read, or is slow. Reads go to the leader for a while.</summary>
     public void NearFailed(TimeSpan now) => _nearFailedAt = now;
 

@@ -2,7 +2,7 @@ namespace RaftOrleans.Core;
 
 /// <summary>A command, request or query from its submission until its caller has the answer. Its client's lock guards it.</summary>
 /// <remarks>The caller's continuation may run inside <see cref="Deliver"/>, so that must be the last thing on a thread.</remarks>
-internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<ProposalAnswer>, IThreadPoolWorkItem
+internal sealed class PendingCall(CallPump pump) : TaskCompletionSource<ProposalAnswer>, IThreadPoolWorkItem
 {
     public ReadOnlyMemory<byte> Command { get; set; }
 
@@ -71,7 +71,7 @@ internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<Pro
     public bool ReadsLatest => Query is { Consistency: ReadConsistency.Linearizable or ReadConsistency.Lease }
         or { Consistency: ReadConsistency.Bounded, MaxAge.Ticks: 0 };
 
-    public GroupClient Client => client;
+    public CallPump Pump => pump;
 
     public void Deliver()
     {
@@ -86,7 +86,7 @@ internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<Pro
 
     void IThreadPoolWorkItem.Execute()
     {
-        client.Delivered();
+        pump.Delivered();
         Deliver();
     }
 }
@@ -122,4 +122,11 @@ internal sealed class Attempt(Lane lane, Route route, List<PendingCall> calls, T
 
     /// <summary>The bytes in flight when it was sent, its own included.</summary>
     public long BytesAhead { get; init; }
+
+    public Task<NodeReply> SendAsync(INodeTransport transport) => calls[0] switch
+    {
+        { Query: { } query } => transport.ReadAsync(route.Node, query),
+        { Request: { } request } call => transport.RequestAsync(route, request, call.Parent),
+        _ => transport.ProposeAsync(route, Batch),
+    };
 }
