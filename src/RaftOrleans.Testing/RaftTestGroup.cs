@@ -112,7 +112,7 @@ public class RaftTestGroup
     public Task<ProposalAnswer> SetOnAsync<T>(NodeStatus node, string key, T value)
     {
         ProposalBatch write = new([KeyValueCommand.Set(key, JsonSerializer.Serialize(value))]);
-        return Calls.AskAsync(node, server => server.Propose(write), static answer => NodeReplies.Of(answer.Replies)[0]);
+        return Calls.AskAsync(node, server => server.Inbox.Propose(write), static answer => NodeReplies.Of(answer.Replies)[0]);
     }
 
     /// <summary>The same for a read. The value of the result is JSON.</summary>
@@ -120,14 +120,14 @@ public class RaftTestGroup
     {
         ReadOnlyMemory<byte> query = KeyValueQuery.Get(key);
         return Calls.AskAsync(
-            node, server => server.Read(query, consistency, TimeSpan.Zero, 0), reply => new KeyValueRead(key, NodeReplies.Of(reply).Read));
+            node, server => server.Inbox.Read(query, consistency, TimeSpan.Zero, 0), reply => new KeyValueRead(key, NodeReplies.Of(reply).Read));
     }
 
     /// <summary>The same for a <see cref="TransferRequest"/> or a <see cref="MembershipRequest"/>.</summary>
     /// <exception cref="LabException">The request is invalid.</exception>
     public Task<ProposalAnswer> RequestOnAsync(NodeStatus node, LeaderRequest request) => request.Validate() is { } problem
         ? throw new LabException(LabFailure.Invalid, problem)
-        : Calls.AskAsync(node, server => server.Request(request), static reply => NodeReplies.Of([reply])[0]);
+        : Calls.AskAsync(node, server => server.Inbox.Request(request), static reply => NodeReplies.Of([reply])[0]);
 
     /// <summary>Waits until each group that a silo registers is spread over the silos and has a leader.</summary>
     /// <exception cref="LabException">A group rejects its options.</exception>

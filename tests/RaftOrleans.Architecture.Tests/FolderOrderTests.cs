@@ -50,7 +50,7 @@ public partial class FolderOrderTests
 
     [Fact]
     public void Another_order_is_reported_with_its_types() => Assert.Contains(
-        "NodeServer in Raft/Node uses SiloLinks in Raft/Links",
+        "NodePeers in Raft/Node uses SiloLinks in Raft/Links",
         UpwardReferences([.. Order.Select(folder => folder switch { "Raft/Links" => "Raft/Node", "Raft/Node" => "Raft/Links", _ => folder })]));
 
     [Theory]

@@ -22,6 +22,6 @@ internal static class StatusPastCuts
 
         int SiloOf(NodeStatus status) => nodes.First(node => ReferenceEquals(node.Status, status)).Silo;
 
-        static async Task<(int, NodeStatus)> AskAsync(int silo, NodeServer node) => (silo, await node.Calls.GetStatus());
+        static async Task<(int, NodeStatus)> AskAsync(int silo, NodeServer node) => (silo, await node.Grain.GetStatus());
     }
 }

@@ -29,7 +29,7 @@ internal sealed partial class LastSnapshots(SiloNodes nodes, ILogger<LastSnapsho
     {
         while (!timeout.IsCancellationRequested)
         {
-            if (await node.SavePastAsync(waitsForCommit: HostClock.Time.GetElapsedTime(began) < CommitTimeout) is { } isSaved)
+            if (await node.Copy.SavePastAsync(waitsForCommit: HostClock.Time.GetElapsedTime(began) < CommitTimeout) is { } isSaved)
             {
                 return isSaved;
             }

@@ -33,7 +33,7 @@ internal sealed partial class MajorityStop(
     public IReadOnlyList<string> OwnGroups => [.. nodes.All.Select(static node => node.Group).Distinct().Order(StringComparer.Ordinal)];
 
     private bool MayBeNeeded => watch.IsActive && options.Value.Placement == NodePlacement.Home && nodes.ActiveSilos.Count > 1
-        && nodes.All.Any(static node => node.SeesMajority);
+        && nodes.All.Any(static node => node.Peers.SeesMajority);
 
     /// <summary>Two thirds of the host's timeout, which itself ends the hand-over in any case.</summary>
     private TimeSpan Limit => TimeSpan.FromTicks(Math.Clamp(

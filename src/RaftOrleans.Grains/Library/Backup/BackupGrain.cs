@@ -85,7 +85,8 @@ internal sealed class BackupGrain(
     public IBackupSilo Peer(string address) => new RemoteBackupSilo(GrainFactory, address, this.GetPrimaryKeyString().Split('/')[1], time, CancellationToken.None);
 
     public async Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups) =>
-        [.. (await Task.WhenAll(nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.AsLeaderAsync())))
+        [.. (await Task.WhenAll(
+            nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.Copy.AsLeaderAsync())))
             .OfType<CutLeader>()];
 
     /// <remarks>A snapshot writes itself in one call, so it needs a thread that may wait for the reader.</remarks>
@@ -122,7 +123,8 @@ internal sealed class BackupGrain(
 
     public Task<T> RunAsync<T>(Func<T> work) => BackgroundWork.StartAsync(BackgroundWork.LargeBytes, work);
 
-    public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot) => nodes.Find(GrainKeys.Of(group, mark.Seed))?.SeedAsync(mark, snapshot)
+    public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot) =>
+        nodes.Find(GrainKeys.Of(group, mark.Seed))?.Copy.SeedAsync(mark, snapshot)
         ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group}' has left silo '{Name}'");
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => UseFilesAsync(ServiceProvider.GetRequiredService<QuotaWatch>().RoomForAsync(groups));

@@ -61,8 +61,8 @@ internal static class ClusterChecks
         private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(2);
         private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
 
-        private bool IsCutOff => nodes.All.Max(static node => node.KnowsLeader) == false
-            && nodes.All.Any(node => node.KnowsLeader == false && watch.FindLackOfSilos(node.Group) is null);
+        private bool IsCutOff => nodes.All.Max(static node => node.Status.KnowsLeader) == false
+            && nodes.All.Any(node => node.Status.KnowsLeader == false && watch.FindLackOfSilos(node.Group) is null);
 
         public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
         {
@@ -79,7 +79,8 @@ internal static class ClusterChecks
 
             string? reason = !watch.IsActive ? "it is starting or stopping"
                 : watch.Missing.FirstOrDefault() is { } missing ? WhyMissing(missing)
-                : nodes.All.FirstOrDefault(static node => node.Trouble.Stop == NodeStop.NewerVersion) is { } outdated ? $"its build cannot read the data of group '{outdated.Group}'"
+                : nodes.All.FirstOrDefault(static node => node.Status.Trouble.Stop == NodeStop.NewerVersion) is { } outdated
+                    ? $"its build cannot read the data of group '{outdated.Group}'"
                 : IsCutOff ? "none of its groups has a leader that it can reach"
                 : null;
             return reason is null

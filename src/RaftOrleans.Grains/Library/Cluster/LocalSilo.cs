@@ -71,7 +71,7 @@ internal sealed class LocalSilo(
 
     /// <inheritdoc cref="ISiloPost.RetireNode"/>
     public Task RetireAsync(string group, NodeId node) =>
-        nodes.Find(GrainKeys.Of(group, node))?.RetireAsync(node.Incarnation) ?? Task.CompletedTask;
+        nodes.Find(GrainKeys.Of(group, node))?.Commands.RetireAsync(node.Incarnation) ?? Task.CompletedTask;
 
     /// <inheritdoc cref="ISiloPost.RepairSeat"/>
     public async Task RepairSeatAsync(NodeRepair repair)
@@ -82,7 +82,7 @@ internal sealed class LocalSilo(
 
     private async Task<NodeReport?> ReportAsync(NodeServer node)
     {
-        NodeReport? report = await node.ReportAsync();
+        NodeReport? report = await node.Status.ReportAsync();
         (long bytes, long quota) = services.GetRequiredService<QuotaWatch>().SizeOf(node);
         return report is null ? null : report with { StateBytes = bytes, QuotaBytes = quota };
     }

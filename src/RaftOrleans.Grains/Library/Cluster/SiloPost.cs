@@ -33,7 +33,7 @@ internal sealed class SiloPost(
 
     public Task TakeLeave(string node, Greeting farewell)
     {
-        nodes.Find(node)?.Post(farewell);
+        nodes.Find(node)?.Peers.Post(farewell);
         return Task.CompletedTask;
     }
 
@@ -60,7 +60,7 @@ internal sealed class SiloPost(
     public Task RetireNode(string group, NodeId node) => Task.Run(() => local.RetireAsync(group, node));
 
     public Task<int?> Covers(string node, long life, long index, long term, long? fingerprint) => Task.Run(async () =>
-        nodes.Find(node) is { } leader ? (int?)await leader.CoversAsync(new(life, new(index, term), fingerprint)) : null);
+        nodes.Find(node) is { } leader ? (int?)await leader.Copy.CoversAsync(new(life, new(index, term), fingerprint)) : null);
 
     public Task RepairSeat(NodeRepair repair) => Task.Run(() => local.RepairSeatAsync(repair));
 
@@ -74,5 +74,5 @@ internal sealed class SiloPost(
 
     public Task<ProbeReply?> Probe(string node) => CallsOf(node).Probe(NodeId.None);
 
-    private IRaftNodeGrain CallsOf(string node) => nodes.Find(node)?.Calls ?? throw new OrleansException($"node {node} has stopped");
+    private IRaftNodeGrain CallsOf(string node) => nodes.Find(node)?.Grain ?? throw new OrleansException($"node {node} has stopped");
 }

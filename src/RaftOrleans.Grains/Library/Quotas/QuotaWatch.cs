@@ -163,7 +163,7 @@ internal sealed class QuotaWatch(
         bool isLoading = Time.GetElapsedTime(_createdAt) < WakingTime;
         foreach (NodeServer server in nodes.All)
         {
-            isLoading |= server.IsLoading;
+            isLoading |= server.Status.IsLoading;
             RaftNode? core = server.Core;
             copies.Add(new Copy(server.Group, core, core is { HasCaughtUp: false }, UseOf(core)));
         }

@@ -12,7 +12,7 @@ internal sealed class AwayNodes(string group, SiloNodes local, TimeProvider time
 
     public void Describe(NodePlaces places) => _homes = places.Homes;
 
-    public bool Contains(NodeId node) => local.FindAny(group)?.IsAway(node) == true
+    public bool Contains(NodeId node) => local.FindAny(group)?.Peers.IsAway(node) == true
         || (_failures[node.Number - 1] is { } failure && failure.Home == HomeOf(node)
             && failure.ActiveSilos.SequenceEqual(local.ActiveSilos) && time.GetElapsedTime(failure.At) < TryAgainAfter);
 

@@ -26,7 +26,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
-        if (!_abandoned.IsCompleted && local?.FindAny(group) is { Shape: { } known })
+        if (!_abandoned.IsCompleted && local?.FindAny(group) is { Peers.Shape: { } known })
         {
             return known;
         }
@@ -37,7 +37,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
         while (local is not null && !await asking.EndsWithinAsync(RecordTimeout, time))
         {
             // The group may serve while neither its record nor its control can be reached.
-            if (local.FindAny(group) is { Shape: { } shape })
+            if (local.FindAny(group) is { Peers.Shape: { } shape })
             {
                 (_abandoned = asking).Ignore();
                 return shape;
@@ -73,11 +73,11 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {
         _away?.RequireThere(node);
-        IRaftNodeGrain grain = local?.Find(group, node) is { NearReader.IsMember: true } near ? near.Calls : Nearest(node);
+        IRaftNodeGrain grain = local?.Find(group, node) is { Peers.NearReader.IsMember: true } near ? near.Grain : Nearest(node);
         return NodeReplies.Of(await WatchAsync(node, Links?.ReadAsync(node, grain, request) ?? grain.Read(request)));
     }
 
-    public NodeId FindNearReader() => local?.FindAny(group)?.NearReader ?? NodeId.None;
+    public NodeId FindNearReader() => local?.FindAny(group)?.Peers.NearReader ?? NodeId.None;
 
     public async Task<LeaderView?> ProbeAsync(Route route)
     {
@@ -118,7 +118,8 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{group}'");
 
     /// <summary>Even a grain call within the silo may need a look-up in the part of the directory that a silent silo holds.</summary>
-    private IRaftNodeGrain Nearest(NodeId node) => local?.Find(group, node) is { } near && (near.IsLeader || near.KnowsSilentSilo) ? near.Calls : Grain(node);
+    private IRaftNodeGrain Nearest(NodeId node) =>
+        local?.Find(group, node) is { } near && (near.IsLeader || near.Peers.KnowsSilentSilo) ? near.Grain : Grain(node);
 }
 
 /// <summary>Translates the replies of a <see cref="NodeProcess"/> for the client.</summary>

@@ -29,7 +29,7 @@ internal sealed class LeavingTransport(string group, GrainTransport usual, IServ
         Task<GroupShape>? asking = IsLeaving ? null : usual.DescribeAsync();
         while (asking is not { IsCompleted: true })
         {
-            if (IsLeaving && (_nodes.FindAny(group)?.Shape ?? (await SearchAsync(static _ => true))?.Nodes.ToShape()) is { } shape)
+            if (IsLeaving && (_nodes.FindAny(group)?.Peers.Shape ?? (await SearchAsync(static _ => true))?.Nodes.ToShape()) is { } shape)
             {
                 asking?.Ignore();
                 return shape;

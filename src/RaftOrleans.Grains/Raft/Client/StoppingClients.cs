@@ -63,7 +63,7 @@ internal sealed class StoppingClients(SiloNodes nodes, StopStages stages, [Clock
     }
 
     /// <summary>While the application drains, only a node on this silo is proof enough to fail its requests.</summary>
-    private bool MayHaveMajority(GroupClient client) => nodes.FindAny(client.Name)?.SeesMajority ?? !_hasDrained;
+    private bool MayHaveMajority(GroupClient client) => nodes.FindAny(client.Name)?.Peers.SeesMajority ?? !_hasDrained;
 
     /// <summary>A silo without a node of the group cannot see its majority, and allows more time instead.</summary>
     private void RestartSilence(GroupClient client) =>

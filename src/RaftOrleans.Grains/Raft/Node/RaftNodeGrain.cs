@@ -24,10 +24,10 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
     private bool _isDeactivating;
 
     /// <summary>A crash arrives here, from the control grain. It ends the node's process and keeps its disk.</summary>
-    public Task Crash() => InTurnAsync(static server => server.Crash());
+    public Task Crash() => InTurnAsync(static server => server.Commands.Crash());
 
     /// <summary>A partition arrives here, with all other faults of network, disk and clock.</summary>
-    public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Apply(plan));
+    public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Setup.Apply(plan));
 
     /// <summary>The timers of election and heartbeat fire here. They share one grain timer, which is set to the node's next deadline.</summary>
     private Task OnTimerAsync()
@@ -84,86 +84,88 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task Deliver(MessageEnvelope envelope)
     {
-        _server.Post(envelope);
+        _server.Inbox.Post(envelope);
         return Task.CompletedTask;
     }
 
-    public Task<ProposalReplies> Propose(ProposalBatch batch) => _server.PostAsync(batch);
+    public Task<ProposalReplies> Propose(ProposalBatch batch) => _server.Inbox.PostAsync(batch);
 
     public Task<ReadReply> Read(ReadOnlyMemory<byte> query, ReadConsistency consistency, TimeSpan maxAge, long minIndex) =>
-        InTurnAsync(server => server.Read(query, consistency, maxAge, minIndex));
+        InTurnAsync(server => server.Inbox.Read(query, consistency, maxAge, minIndex));
 
-    public Task<ProposalReply> Request(LeaderRequest request, string? parent = null) => InTurnAsync(server => server.Request(request, parent));
+    public Task<ProposalReply> Request(LeaderRequest request, string? parent = null) =>
+        InTurnAsync(server => server.Inbox.Request(request, parent));
 
-    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => _server.RouteTo(leader).RequestAsync(request);
+    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => _server.Peers.RouteTo(leader).RequestAsync(request);
 
-    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => _server.RouteTo(leader).ProposeAsync(batch);
+    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => _server.Peers.RouteTo(leader).ProposeAsync(batch);
 
     public Task<ProbeReply?> Probe(NodeId other)
     {
         if (!other.IsMember)
         {
-            return InTurnAsync(static server => Task.FromResult(server.Probe()));
+            return InTurnAsync(static server => Task.FromResult(server.Inbox.Probe()));
         }
 
         // Orleans would try several times to place a node whose silo is down, and log each attempt.
-        return _server.Misses(other) ? Task.FromResult<ProbeReply?>(null) : _server.RouteTo(other).ProbeAsync(NodeId.None);
+        return _server.Peers.Misses(other) ? Task.FromResult<ProbeReply?>(null) : _server.Peers.RouteTo(other).ProbeAsync(NodeId.None);
     }
 
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>
-        Fault("send a raw message").InTurnAsync(server => server.SendRaw(message, within));
+        Fault("send a raw message").InTurnAsync(server => server.Inbox.SendRaw(message, within));
 
     public Task<NodeStatus> GetStatus() => ServiceProvider.GetRequiredService<StopStages>().Current == StopStage.Running
-        ? InTurnAsync(static server => server.GetStatus())
-        : InTurnAsync(static async server => await server.GetStatus() with { SiloStops = true });
+        ? InTurnAsync(static server => server.Status.GetStatus())
+        : InTurnAsync(static async server => await server.Status.GetStatus() with { SiloStops = true });
 
-    public Task<IReadOnlyList<LogLine>> ReadLog(long from, int count) => InTurnAsync(server => server.ReadLog(from, count));
+    public Task<IReadOnlyList<LogLine>> ReadLog(long from, int count) => InTurnAsync(server => server.Inbox.ReadLog(from, count));
 
-    public Task<NodeLook> Steer(NodeOrder order) => InTurnAsync(server => server.Steer(order));
+    public Task<NodeLook> Steer(NodeOrder order) => InTurnAsync(server => server.Setup.Steer(order));
 
     public Task<HeldAnswer[]> Exchange(HeldCall? call) => InTurnAsync(server => server.Held.ExchangeAsync(call));
 
     public Task<EventBatch> TakeEvents() => InTurnAsync(static server => Task.FromResult(server.TakeEvents()));
 
-    public Task Start(long? identity = null) => InTurnAsync(server => server.Start(identity));
+    public Task Start(long? identity = null) => InTurnAsync(server => server.Commands.Start(identity));
 
-    public Task Restart() => InTurnAsync(static server => server.Restart());
+    public Task Restart() => InTurnAsync(static server => server.Commands.Restart());
 
-    public Task Pause() => InTurnAsync(static server => server.Pause());
+    public Task Pause() => InTurnAsync(static server => server.Commands.Pause());
 
-    public Task Resume() => InTurnAsync(static server => server.Resume());
+    public Task Resume() => InTurnAsync(static server => server.Commands.Resume());
 
-    public Task Wipe() => InTurnAsync(static server => server.Wipe());
+    public Task Wipe() => InTurnAsync(static server => server.Commands.Wipe());
 
-    public Task TakeSnapshot() => InTurnAsync(static server => server.TakeSnapshot());
+    public Task TakeSnapshot() => InTurnAsync(static server => server.Commands.TakeSnapshot());
 
-    public Task ChangeOptions(RaftOptions options) => InTurnAsync(server => server.ChangeOptions(options));
+    public Task ChangeOptions(RaftOptions options) => InTurnAsync(server => server.Setup.ChangeOptions(options));
 
-    public Task StepDown() => Fault("force a role (raft transfer moves a leader)").InTurnAsync(static server => server.StepDown());
+    public Task StepDown() => Fault("force a role (raft transfer moves a leader)").InTurnAsync(static server => server.Commands.StepDown());
 
-    public Task Campaign(bool isForced) => Fault("force a role (raft transfer moves a leader)").InTurnAsync(server => server.Campaign(isForced));
+    public Task Campaign(bool isForced) =>
+        Fault("force a role (raft transfer moves a leader)").InTurnAsync(server => server.Commands.Campaign(isForced));
 
     public Task<bool> Duplicate() => Fault("duplicate a node").InTurnAsync(static server => server.Duplicate());
 
-    public Task LoseRecords() => Fault("lose the records of a node").InTurnAsync(static server => server.LoseRecords());
+    public Task LoseRecords() => Fault("lose the records of a node").InTurnAsync(static server => server.Commands.LoseRecords());
 
-    public Task Wake(long planVersion, NodePlaces? places = null) => InTurnAsync(server => server.Wake(planVersion, places));
+    public Task Wake(long planVersion, NodePlaces? places = null) => InTurnAsync(server => server.Setup.Wake(planVersion, places));
 
-    public Task Renew(int incarnation) => InTurnAsync(server => server.Renew(incarnation));
+    public Task Renew(int incarnation) => InTurnAsync(server => server.Commands.Renew(incarnation));
 
     public Task<ReadOnlyMemory<byte>> OfferState(long identity, int asker, long neededIndex, long neededTerm) =>
-        InTurnAsync(server => server.OfferState(identity, asker, new LogPosition(neededIndex, neededTerm)));
+        InTurnAsync(server => server.Copy.OfferState(identity, asker, new LogPosition(neededIndex, neededTerm)));
 
     public Task<ReadOnlyMemory<byte>> ReadOfferedState(int asker, long index, long offset) =>
-        InTurnAsync(server => server.Donor.ReadAsync(asker, index, offset));
+        InTurnAsync(server => server.Copy.Donor.ReadAsync(asker, index, offset));
 
-    public Task<Greeting> Greet(Greeting greeting) => InTurnAsync(server => server.Greet(greeting));
+    public Task<Greeting> Greet(Greeting greeting) => InTurnAsync(server => server.Peers.Greet(greeting));
 
-    public Task StayAwake(TimeSpan time) => InTurnAsync(server => server.StayAwake(time));
+    public Task StayAwake(TimeSpan time) => InTurnAsync(server => server.Peers.StayAwake(time));
 
-    public Task Move() => InTurnAsync(static server => server.Move());
+    public Task Move() => InTurnAsync(static server => server.Commands.Move());
 
-    public Task Delete() => InTurnAsync(static server => server.Delete());
+    public Task Delete() => InTurnAsync(static server => server.Commands.Delete());
 
     /// <summary>Ends this activation when its calls are answered.</summary>
     public void Leave() => GrainContext.Scheduler.QueueAction(DeactivateOnIdle);

@@ -128,7 +128,7 @@ public sealed class MajorityTests
         await TallyOn(silos[0]).SendAsync(new Count(3));
         await silos.WaitUntilHealthyAsync();
         await Task.WhenAll(silos.SelectMany(static silo => silo.Services.GetRequiredService<SiloNodes>().All)
-            .Where(static node => node.Core is not null).Select(static node => node.Calls.TakeSnapshot()));
+            .Where(static node => node.Core is not null).Select(static node => node.Grain.TakeSnapshot()));
         silos.Cut([silos[0]], [silos[1]]);
 
         await silos.RestartAsync(silos[2]);

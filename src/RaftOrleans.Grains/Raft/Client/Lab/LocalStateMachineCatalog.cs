@@ -43,7 +43,7 @@ internal sealed class LocalStateMachineCatalog(StateMachineRegistry registry, IS
 
     private TypedCommandCheck? FindRefusingGroup(string machine) => (
         from node in services.GetService<SiloNodes>()?.All ?? []
-        where node.Trouble.Stop == NodeStop.NewerVersion
+        where node.Status.Trouble.Stop == NodeStop.NewerVersion
         from check in services.GetServices<TypedCommandCheck>()
         where check.Group == node.Group && check.Machine == machine
         select check).FirstOrDefault();

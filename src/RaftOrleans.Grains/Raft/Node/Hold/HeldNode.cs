@@ -101,7 +101,7 @@ internal sealed class HeldNode(NodeServer server, EventReporter reporter)
                 node.Network.Disturbed?.Invoke(lost, TraceEvents.Drop, "its link was cut meanwhile");
                 break;
             case { Message: { } envelope }:
-                server.Deliver(envelope);
+                server.Inbox.Deliver(envelope);
                 break;
             case { Event: Write }:
                 node.Disk.Finish();
@@ -174,18 +174,19 @@ internal sealed class HeldNode(NodeServer server, EventReporter reporter)
         }
 
         async Task<NodeMoment> MomentAsync() =>
-            NodeMoment.Of(await server.GetStatus() with { StepTime = node.Speed.Step, Received = [] }, server.Core?.Log ?? new RaftLog());
+            NodeMoment.Of(
+                await server.Status.GetStatus() with { StepTime = node.Speed.Step, Received = [] }, server.Core?.Log ?? new RaftLog());
     }
 
     private async Task<HeldAnswer> AnswerAsync(HeldCall call)
     {
         if (call.Commands is { } batch)
         {
-            return new HeldAnswer(call.Number, await server.Propose(batch));
+            return new HeldAnswer(call.Number, await server.Inbox.Propose(batch));
         }
 
         return call.Request is { } request
-            ? new HeldAnswer(call.Number, new ProposalReplies([await server.Request(request)]))
-            : new HeldAnswer(call.Number, null, await server.Read(call.Query, call.Consistency, call.MaxAge, call.MinIndex));
+            ? new HeldAnswer(call.Number, new ProposalReplies([await server.Inbox.Request(request)]))
+            : new HeldAnswer(call.Number, null, await server.Inbox.Read(call.Query, call.Consistency, call.MaxAge, call.MinIndex));
     }
 }

@@ -83,7 +83,7 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
         }
         else if (Greeting is { IsRunning: true } && Local is { } local)
         {
-            local.Post(new MessageEnvelope(messages, identity));
+            local.Inbox.Post(new MessageEnvelope(messages, identity));
         }
         else if (!IsAway)
         {
@@ -95,7 +95,7 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     {
         if (Link is null)
         {
-            Local?.Post(farewell);
+            Local?.Peers.Post(farewell);
         }
         else if (!Link.IsDead)
         {

@@ -23,7 +23,7 @@ internal sealed class HomeDirectory(IGroupRecords records, SiloNodes nodes, ILoc
     {
         string key = grainId.Key.ToString();
         (string group, NodeId node) = GrainKeys.Parse(key);
-        if (nodes.Find(key) is { Shape: not null })
+        if (nodes.Find(key) is { Peers.Shape: not null })
         {
             return AddressOf(grainId, self.SiloAddress);
         }

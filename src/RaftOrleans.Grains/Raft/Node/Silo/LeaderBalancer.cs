@@ -59,7 +59,7 @@ internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links, StorageLe
     private async Task<bool> TryGiveAsync(NodeServer leader, SiloLink heir)
     {
         bool isRepeated = _given.TryGetValue((leader.Group, heir.Address), out (long At, TimeSpan Pause) last);
-        if ((isRepeated && Time.GetElapsedTime(last.At) < last.Pause) || !await leader.TryHandOverAsync(heir))
+        if ((isRepeated && Time.GetElapsedTime(last.At) < last.Pause) || !await leader.Peers.TryHandOverAsync(heir))
         {
             return false;
         }
@@ -86,7 +86,7 @@ internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links, StorageLe
             await Parallel.ForEachAsync(
                 nodes.All.Where(node => node.IsLeader && !_spread.Contains(node.Group)).TakeWhile(_ => Volatile.Read(ref left) > 0),
                 new ParallelOptions { MaxDegreeOfParallelism = Math.Clamp(left, 1, AtOnce), CancellationToken = stop },
-                async (node, _) => Interlocked.Add(ref left, await node.TryHandOverAsync(link).WaitAsync(stop) ? -1 : 0));
+                async (node, _) => Interlocked.Add(ref left, await node.Peers.TryHandOverAsync(link).WaitAsync(stop) ? -1 : 0));
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException or OperationCanceledException)
         {

@@ -70,7 +70,7 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, Serialize
         try
         {
             NodeServer? leader = nodes.Find(key) is { IsLeader: true } found ? found : null;
-            IRaftNodeGrain node = leader?.Calls ?? (nodes.IsStopping ? nodes.Find(key)?.Calls : null) ?? grains.GetNode(key);
+            IRaftNodeGrain node = leader?.Grain ?? (nodes.IsStopping ? nodes.Find(key)?.Grain : null) ?? grains.GetNode(key);
             if (leader is not null && call.Lane[0] == Proposal)
             {
                 // The turn that commits the commands then also answers them. The answer to a read may be too large for a turn.

@@ -23,7 +23,7 @@ internal sealed class LogTrimmer(SiloNodes nodes, [Clock] TimeProvider time, Wri
             await DelayAsync(Period, stop);
             foreach (NodeServer node in nodes.All.TakeWhile(_ => nodes.AreMany && !stop.IsCancellationRequested))
             {
-                if (node.SleepsWith(LeastEntries) && await node.TrimLogAsync(LeastEntries).WaitAsync(stop))
+                if (node.Copy.SleepsWith(LeastEntries) && await node.Copy.TrimLogAsync(LeastEntries).WaitAsync(stop))
                 {
                     await DelayAsync(Pause, stop);
                 }
@@ -40,13 +40,13 @@ internal sealed class LogTrimmer(SiloNodes nodes, [Clock] TimeProvider time, Wri
     /// <summary>Clearing a state takes so little of the log that the next regular snapshot may never come.</summary>
     private async Task FreeDiskAsync(WriteAheadLog files)
     {
-        foreach (NodeServer node in nodes.All.Where(static node => FileDisks.IsOfStorage(node.Group) && node.SleepsWith(1)))
+        foreach (NodeServer node in nodes.All.Where(static node => FileDisks.IsOfStorage(node.Group) && node.Copy.SleepsWith(1)))
         {
             long stored = await files.AskAsync(
                 live => live.Find(node.Key) is { } disk ? disk.LiveBytes + (disk.Head.Snapshot?.Length ?? 0) : 0);
             if (node.Core?.StateMachine is IHasQuota states && stored > (2 * states.Use.Bytes) + SpareBytes)
             {
-                await node.TrimLogAsync(leastEntries: 1);
+                await node.Copy.TrimLogAsync(leastEntries: 1);
             }
         }
 

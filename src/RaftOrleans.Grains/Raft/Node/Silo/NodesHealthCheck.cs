@@ -15,7 +15,7 @@ internal sealed class NodesHealthCheck(SiloNodes nodes) : IHealthCheck
         List<(bool IsOutdated, string Text)> troubles = [];
         foreach (NodeServer server in nodes.All)
         {
-            if (server.Trouble is (var node, var stop, { } reason))
+            if (server.Status.Trouble is (var node, var stop, { } reason))
             {
                 troubles.Add((stop == NodeStop.NewerVersion, $"{node} of group '{server.Group}'{(stop == NodeStop.None ? "" : " has stopped")}: {reason}"));
             }

@@ -31,8 +31,9 @@ internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory 
     public Task WatchPeersAsync(SiloLinks links, CancellationToken stop) =>
         Parallel.ForEachAsync(nodes.All, new ParallelOptions { MaxDegreeOfParallelism = WokenAtOnce, CancellationToken = stop }, async (node, _) =>
         {
-            bool hasWoken = await node.WatchPeersAsync();
-            for (int beats = 0; (node.IsGreeting || (hasWoken && !node.IsAsleep)) && beats < MostBeatsAwake * links.Slowdown; beats++)
+            NodePeers peers = node.Peers;
+            bool hasWoken = await peers.WatchPeersAsync();
+            for (int beats = 0; (peers.IsGreeting || (hasWoken && !peers.IsAsleep)) && beats < MostBeatsAwake * links.Slowdown; beats++)
             {
                 await time.PauseAsync(SiloLinks.BeatPeriod, stop);
             }
@@ -42,7 +43,7 @@ internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory 
     {
         if (nodes.Find(key) is { } node)
         {
-            node.Post(envelope);
+            node.Inbox.Post(envelope);
         }
         else if (!nodes.IsStopping)
         {

@@ -71,7 +71,7 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
         }
 
         // A silo that was alone has several nodes of each group, and keeps one of them.
-        NodeServer? other = Enumerable.Range(1, node.Shape?.Nodes ?? GroupSpecification.MaxNodes)
+        NodeServer? other = Enumerable.Range(1, node.Peers.Shape?.Nodes ?? GroupSpecification.MaxNodes)
             .Select(number => Find(GrainKeys.Of(node.Group, NodeId.Of(number))))
             .OfType<NodeServer>()
             .MaxBy(static one => one.IsOn);
@@ -82,7 +82,7 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
     }
 
     /// <summary>Whether a node of this silo knows that the silo of another node of its group is silent.</summary>
-    public bool IsAbsent(string group, NodeId node) => _oneOfGroup.TryGetValue(group, out NodeServer? local) && local.Misses(node);
+    public bool IsAbsent(string group, NodeId node) => _oneOfGroup.TryGetValue(group, out NodeServer? local) && local.Peers.Misses(node);
 
     /// <returns>Whether this is the first node of its group to miss the state machine.</returns>
     public bool NoteMissingMachine(string group) => _withoutMachine.TryAdd(group, true);
@@ -94,12 +94,12 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
 
     public NodeServer? Find(string key) => _nodes.GetValueOrDefault(key);
 
-    public NodeServer? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
+    public NodeServer? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.Peers.FindLocal(node);
 
     /// <inheritdoc cref="ISiloPost.FindNodes" path="/returns"/>
     public HostedNodes? FindAll(string group)
     {
-        if (FindAny(group)?.Shape is not { } shape)
+        if (FindAny(group)?.Peers.Shape is not { } shape)
         {
             return null;
         }
@@ -109,10 +109,10 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
     }
 
     /// <summary>The link to the silo of a node, if a node of this silo is its peer and knows where it runs.</summary>
-    public SiloLink? FindLink(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLink(node);
+    public SiloLink? FindLink(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.Peers.FindLink(node);
 
     public (int All, int Asleep) CountLeaders() => All.Where(static node => node.IsLeader)
-        .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.IsAsleep ? 1 : 0)));
+        .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.Peers.IsAsleep ? 1 : 0)));
 
     /// <summary>Whether a silo of this name is active.</summary>
     public bool IsThere(string name) => ActiveSilos.Contains(name);

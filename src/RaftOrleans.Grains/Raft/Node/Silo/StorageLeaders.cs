@@ -20,14 +20,14 @@ internal sealed class StorageLeaders(
 
     /// <summary>The node that leads a group, if it is on this silo.</summary>
     public NodeServer? FindLeader(string group) =>
-        nodes.FindAny(group) is { Core.Leader: var leader } any && any.FindLocal(leader) is { IsLeader: true } found ? found : null;
+        nodes.FindAny(group) is { Core.Leader: var leader } any && any.Peers.FindLocal(leader) is { IsLeader: true } found ? found : null;
 
     /// <param name="takesMore">False while the silo stops or is drained.</param>
     public StorageRoles OwnRoles(bool takesMore)
     {
         ILookup<bool, string> isLed = Storages.SelectMany(static one => one.Groups).ToLookup(group => FindLeader(group) is not null);
         IEnumerable<string> followed = isLed[false]
-            .Where(group => takesMore && nodes.FindAny(group) is { Core.IsReadyVoter: true, SeesMajority: true });
+            .Where(group => takesMore && nodes.FindAny(group) is { Core.IsReadyVoter: true, Peers.SeesMajority: true });
         return new StorageRoles(silos.SiloName, [.. isLed[true]], [.. followed]);
     }
 

@@ -46,7 +46,7 @@ internal sealed partial class StoredNodes(
         {
             // The node may have been replaced, or its group deleted, while this silo was away.
             (string group, NodeId node) = GrainKeys.Parse(key);
-            if (nodes.Find(key) is { Shape: not null })
+            if (nodes.Find(key) is { Peers.Shape: not null })
             {
                 return true;
             }

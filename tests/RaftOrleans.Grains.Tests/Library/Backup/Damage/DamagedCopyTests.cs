@@ -89,7 +89,7 @@ public sealed class DamagedCopyTests(ITestOutputHelper output)
         foreach (NodeServer node in application[Victim].Get<SiloNodes>().All.Where(static node => FileDisks.IsOfStorage(node.Group)))
         {
             long applied = node.Core!.LastApplied;
-            await node.Calls.TakeSnapshot();
+            await node.Grain.TakeSnapshot();
             await application.UntilAsync(
                 async () => await log.AskAsync(files => files.Find(node.Key)!.Head.Snapshot is not null)
                     && node.Core?.Snapshot?.Last.Index >= applied,

@@ -122,7 +122,7 @@ internal sealed class ClusterWithPast : IAsyncDisposable
             foreach ((NodeServer node, WriteAheadLog log) in group.Take(group.Key == Shop ? shopNodes : int.MaxValue))
             {
                 await Silos.UntilAsync(() => node.Core?.LastApplied >= committed, $"{node.Key} has caught up");
-                await node.Calls.TakeSnapshot();
+                await node.Grain.TakeSnapshot();
                 await Silos.UntilAsync(
                     () => log.AskAsync(files => files.Find(node.Key)!.Head.Snapshot is { } file
                         && SnapshotFile.Open(log.Files, file).Last.Index >= committed),

@@ -1,22 +1,40 @@
+using Microsoft.Extensions.DependencyInjection;
+
 namespace RaftOrleans.Grains;
 
-/// <content>
-/// What the node knows of its peers without heartbeats, so that it may sleep. A process greets its peers when it starts and takes leave when it
-/// ends; <see cref="SiloLinks"/> watches their silos.
-/// </content>
-internal sealed partial class NodeServer
+/// <summary>
+/// What a node knows of its peers without heartbeats, so that it may sleep. A process greets its peers when it starts and takes leave when
+/// it ends; <see cref="SiloLinks"/> watches their silos.
+/// </summary>
+internal sealed class NodePeers(NodeServer server)
 {
     /// <summary>In entries. Calls wait while the next leader gets them.</summary>
     private const int MaxLagOfHeir = 64;
 
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    private readonly SiloLinks _links = server.Services.GetRequiredService<SiloLinks>();
+    private readonly LinkCalls _calls = server.Services.GetRequiredService<LinkCalls>();
+    private readonly IGroupRecords _records = server.Services.GetRequiredService<IGroupRecords>();
+    private Peer?[] _peers = [];
+    private volatile Greeting _greeting = NewGreeting(server, isRunning: false);
+    private int _watchedVersion;
+    private TimeSpan? _awakeUntil;
+
+    /// <summary>The homes of the group's nodes, as this node last heard of them.</summary>
+    public NodePlaces? Places { get; private set; }
+
+    /// <summary>The peers that it has heard of.</summary>
+    public NodeId[] Known => [.. Enumerable.Range(1, _peers.Length).Select(NodeId.Of).Where(peer => Find(peer) is not null)];
+
     /// <summary>Whether the node has stopped its timers. May be asked from any thread.</summary>
-    public bool IsAsleep => _process is { Core.IsAsleep: true };
+    public bool IsAsleep => server.CurrentProcess is { Core.IsAsleep: true };
 
     /// <summary>Whether a peer has not answered a greeting yet. May be asked from any thread.</summary>
     public bool IsGreeting => Array.Exists(_peers, static peer => peer is { IsBeingTold: true });
 
     /// <summary>The group as this node last heard of it; null unless the node runs. May be asked from any thread.</summary>
-    public GroupShape? Shape => _greeting.IsRunning && _places is { } places && (_newestOptions ?? _environment?.Group.Options) is { } options
+    public GroupShape? Shape => _greeting.IsRunning && Places is { } places && server.Setup.Options is { } options
         ? new GroupShape(places.Homes.Length, options.MaxCommandBytes) { Vacant = places.Vacant }
         : null;
 
@@ -24,63 +42,74 @@ internal sealed partial class NodeServer
     public bool KnowsSilentSilo => _greeting.IsRunning && _links.Absent.Any();
 
     /// <summary>Whether most nodes of the group run and can be reached from this one. May be asked from any thread.</summary>
-    public bool SeesMajority => Shape is { } shape && _environment is { Network.HasFaults: false }
+    public bool SeesMajority => Shape is { } shape && server.Environment is { Network.HasFaults: false }
         && 1 + _peers.Count(static peer => peer?.Presence == ServerPresence.Present) > shape.Count / 2;
 
     /// <summary>This node if it keeps up with a leader on another silo, and otherwise none. May be asked from any thread.</summary>
     public NodeId NearReader =>
-        _process is { IsPaused: false, Core: { ServesNearReads: true } core } && _environment is { Network.HasFaults: false }
-        && FindLink(core.Leader) is { IsPresent: true }
-            ? _server
+        server.CurrentProcess is { IsPaused: false, Core: { ServesNearReads: true } core }
+        && server.Environment is { Network.HasFaults: false } && FindLink(core.Leader) is { IsPresent: true }
+            ? server.Address
             : NodeId.None;
 
-    /// <summary>Users who watch a group want to see its heartbeats, and silos know nothing of the faults that a laboratory causes.</summary>
+    /// <summary>
+    /// Users who watch a group want to see its heartbeats, and silos know nothing of the faults that a laboratory causes.
+    /// </summary>
     private bool MustStayAwake =>
-        _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };
+        _awakeUntil is not null || server.Trace.Recorder is not null || server.Environment is not { Network.HasFaults: false };
 
     /// <summary>Whether the silo of a peer is silent or down. May be asked from any thread.</summary>
-    public bool Misses(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { Presence: ServerPresence.Absent };
+    public bool Misses(NodeId peer) => _greeting.IsRunning && Find(peer) is { Presence: ServerPresence.Absent };
 
     /// <inheritdoc cref="Peer.IsAway"/>
-    public bool IsAway(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { IsAway: true };
+    public bool IsAway(NodeId peer) => _greeting.IsRunning && Find(peer) is { IsAway: true };
 
     /// <summary>The activation of this node, or of a peer on the same silo. May be asked from any thread.</summary>
-    public NodeServer? FindLocal(NodeId node) => node.Number == _server.Number ? this : FindPeer(node)?.Local;
+    public NodeServer? FindLocal(NodeId node) => node.Number == server.Address.Number ? server : Find(node)?.Local;
 
     /// <summary>The link to the silo where a peer runs. May be asked from any thread.</summary>
-    public SiloLink? FindLink(NodeId peer) => FindPeer(peer) is { Greeting.IsRunning: true, Link: { IsDead: false } link } ? link : null;
+    public SiloLink? FindLink(NodeId peer) => Find(peer) is { Greeting.IsRunning: true, Link: { IsDead: false } link } ? link : null;
 
     /// <summary>The way on which this node relays calls to a peer. May be asked from any thread.</summary>
-    public NodeRoute RouteTo(NodeId peer) => _calls.RouteTo(GrainKeys.Of(_group, peer), _grains.GetNode(_group, peer), FindLink(peer));
+    public NodeRoute RouteTo(NodeId peer) =>
+        _calls.RouteTo(GrainKeys.Of(server.Group, peer), server.Grains.GetNode(server.Group, peer), FindLink(peer));
 
     public async Task<Greeting> Greet(Greeting greeting)
     {
         Meet(greeting);
 
         // The greeting may have activated this node. Its sender starts no more nodes than this silo can take.
-        await _life.SettleAsync();
+        await server.Life.SettleAsync();
         return _greeting;
     }
 
     public void StayAwake(TimeSpan time)
     {
-        _awakeUntil = _clock.Now + time;
-        _timer.SetAtLatest(_awakeUntil.Value);
-        _reporter.Hurry(_awakeUntil.Value);
-        WatchPeers();
+        _awakeUntil = server.Clock.Now + time;
+        server.Timer.SetAtLatest(_awakeUntil.Value);
+        server.Reporter.Hurry(_awakeUntil.Value);
+        Watch();
     }
 
-    /// <summary>Hands the node messages. May be called from any thread.</summary>
-    public void Post(MessageEnvelope envelope) => _turns.Post(_deliver ??= sent => Deliver((MessageEnvelope)sent!), envelope);
+    public void OnTimer(TimeSpan now)
+    {
+        if (now >= _awakeUntil)
+        {
+            _awakeUntil = null;
+            Watch();
+        }
+
+        server.Timer.SetAtLatest(_awakeUntil ?? TimeSpan.MaxValue);
+    }
 
     /// <summary>Hands the node the greeting or farewell of a peer. May be called from any thread.</summary>
-    public void Post(Greeting greeting) => _turns.Post(sent => Meet((Greeting)sent!), greeting);
+    public void Post(Greeting greeting) => server.Turns.Post(sent => Meet((Greeting)sent!), greeting);
 
     /// <summary>Has the node look at its peers. May be called from any thread.</summary>
     /// <returns>Whether that has woken it.</returns>
     public async Task<bool> WatchPeersAsync()
     {
-        await _turns;
+        await server.Turns;
         bool wasAsleep = IsAsleep;
         WatchSilos();
         return wasAsleep && !IsAsleep;
@@ -90,11 +119,11 @@ internal sealed partial class NodeServer
     /// <returns>Whether there was one to ask.</returns>
     public async Task<bool> TryHandOverAsync(SiloLink silo)
     {
-        await _turns;
+        await server.Turns;
 
         // A group of the laboratory keeps its leader while a user watches it.
-        bool isKept = FileDisks.IsOfStorage(_group) ? _environment is not { Network.HasFaults: false } : MustStayAwake;
-        if (isKept || _process is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
+        bool isKept = FileDisks.IsOfStorage(server.Group) ? server.Environment is not { Network.HasFaults: false } : MustStayAwake;
+        if (isKept || server.CurrentProcess is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
         {
             return false;
         }
@@ -103,7 +132,7 @@ internal sealed partial class NodeServer
         long needed = core.CommitIndex - MaxLagOfHeir;
         NodeId heir = core.Followers.FirstOrDefault(follower =>
             follower.State == ProgressState.Replicate && follower.MatchIndex >= needed && core.Membership.IsVoter(follower.Id)
-            && PeerOf(follower.Id.Number) is { Presence: ServerPresence.Present } peer && peer.Link == silo).Id;
+            && Of(follower.Id.Number) is { Presence: ServerPresence.Present } peer && peer.Link == silo).Id;
         if (heir.IsMember)
         {
             await process.Ask(new TransferRequest(heir));
@@ -112,59 +141,62 @@ internal sealed partial class NodeServer
         return heir.IsMember;
     }
 
-    private Peer? FindPeer(NodeId node) => _peers is var peers && (uint)(node.Number - 1) < peers.Length ? peers[node.Number - 1] : null;
+    public Peer? Find(NodeId node) => _peers is var peers && (uint)(node.Number - 1) < peers.Length ? peers[node.Number - 1] : null;
 
-    private Peer PeerOf(int server)
+    public Peer Of(int number)
     {
-        if (server > _peers.Length)
+        if (number > _peers.Length)
         {
-            Array.Resize(ref _peers, server);
+            Array.Resize(ref _peers, number);
         }
 
-        if (_peers[server - 1] is not { } peer)
+        if (_peers[number - 1] is not { } peer)
         {
-            string key = GrainKeys.Of(_group, NodeId.Of(server));
-            _peers[server - 1] = peer = new Peer(key, _grains.GetNode(key), _neighbours);
+            string key = GrainKeys.Of(server.Group, NodeId.Of(number));
+            _peers[number - 1] = peer = new Peer(key, server.Grains.GetNode(key), server.Neighbours);
         }
 
         return peer;
     }
 
-    private void SetPlaces(NodePlaces? places)
+    public void SetPlaces(NodePlaces? places)
     {
-        _places = places ?? _places;
-        for (int server = places?.Homes.Length ?? 0; server >= 1; server--)
+        Places = places ?? Places;
+        for (int number = places?.Homes.Length ?? 0; number >= 1; number--)
         {
-            if (server != _server.Number && !places!.Vacant.Contains(server))
+            if (number != server.Address.Number && !places!.Vacant.Contains(number))
             {
-                PeerOf(server).Home = places.Homes[server - 1];
+                Of(number).Home = places.Homes[number - 1];
             }
-            else if (server <= _peers.Length && _process?.Core?.Membership.All.Any(member => member.Number == server) != true)
+            else if (number <= _peers.Length && server.CurrentProcess?.Core?.Membership.All.Any(member => member.Number == number) != true)
             {
                 // Each greeting would activate the grain of a node that no longer exists.
-                _peers[server - 1] = null;
+                _peers[number - 1] = null;
             }
         }
     }
 
-    private Greeting NewGreeting(bool isRunning) =>
-        new(_server.Number, _silo.SiloAddress, _neighbours.NextStamp(), isRunning) { Incarnation = _id.Incarnation };
+    private static Greeting NewGreeting(NodeServer server, bool isRunning) =>
+        new(server.Address.Number, server.Silo.SiloAddress, server.Neighbours.NextStamp(), isRunning)
+        {
+            Incarnation = server.Id.Incarnation,
+        };
 
     /// <summary>The process has started or continues.</summary>
-    private void Arrive()
+    public void Arrive()
     {
-        _greeting = NewGreeting(isRunning: _process is { IsRunning: true });
-        _neighbours.Prefer(this);
+        _greeting = NewGreeting(server, isRunning: server.CurrentProcess is { IsRunning: true });
+        server.Neighbours.Prefer(server);
         GreetPeers();
-        WatchPeers();
+        Watch();
     }
 
     /// <summary>The process ends or is frozen. If a farewell is lost, the next call to the group wakes the peer.</summary>
-    private void TakeLeave()
+    public void TakeLeave()
     {
         if (_greeting.IsRunning)
         {
-            _greeting = NewGreeting(isRunning: false);
+            _greeting = NewGreeting(server, isRunning: false);
             Array.ForEach(_peers, peer => peer?.TakeLeave(_greeting));
         }
     }
@@ -182,7 +214,7 @@ internal sealed partial class NodeServer
     }
 
     /// <summary>A late greeting of an earlier activation may have hidden where a peer runs now.</summary>
-    private void AskMissingPeers()
+    public void AskMissing()
     {
         foreach (Peer? peer in _peers)
         {
@@ -192,7 +224,7 @@ internal sealed partial class NodeServer
             }
         }
 
-        WatchPeers();
+        Watch();
         GreetPeers();
     }
 
@@ -203,7 +235,7 @@ internal sealed partial class NodeServer
     private async Task GreetAsync(Peer peer)
     {
         Greeting greeting = _greeting;
-        if (peer.Local is { } local && (peer.Home == _silo.Name || local._greeting.IsRunning))
+        if (peer.Local?.Peers is { } local && (peer.Home == server.Silo.Name || local._greeting.IsRunning))
         {
             peer.Told = greeting.Stamp;
             local.Post(greeting);
@@ -215,21 +247,21 @@ internal sealed partial class NodeServer
         try
         {
             // A silo with many nodes may be slow rather than deaf, so its greetings wait until Orleans or the link gives up.
-            TimeSpan timeout = _neighbours.AreMany ? Timeout.InfiniteTimeSpan : _options.NodeTimeout;
-            Meet(await HandshakeRouteTo(peer).GreetAsync(greeting).WaitAsync(timeout, _clock.Provider));
+            TimeSpan timeout = server.Neighbours.AreMany ? Timeout.InfiniteTimeSpan : server.Options.NodeTimeout;
+            Meet(await HandshakeRouteTo(peer).GreetAsync(greeting).WaitAsync(timeout, server.Clock.Provider));
             (peer.Told, peer.Retries) = (greeting.Stamp, null);
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)
         {
-            peer.Retries ??= new Backoff(_clock.Provider, RetryAfter);
-            await Task.Delay(_neighbours.AreMany ? peer.Retries.Value.Pause : RetryAfter, _clock.Provider);
+            peer.Retries ??= new Backoff(server.Clock.Provider, RetryAfter);
+            await Task.Delay(server.Neighbours.AreMany ? peer.Retries.Value.Pause : RetryAfter, server.Clock.Provider);
         }
         finally
         {
             peer.IsBeingTold = false;
         }
 
-        if (_process is { IsRunning: true })
+        if (server.CurrentProcess is { IsRunning: true })
         {
             GreetPeers();
         }
@@ -242,43 +274,46 @@ internal sealed partial class NodeServer
 
     private void Meet(Greeting greeting)
     {
-        Peer peer = PeerOf(greeting.Server);
+        Peer peer = Of(greeting.Server);
         Greeting? before = peer.Greeting;
-        if (!peer.Note(greeting, greeting.Silo.Equals(_silo.SiloAddress) ? null : _links.To(greeting.Silo)))
+        if (!peer.Note(greeting, greeting.Silo.Equals(server.Silo.SiloAddress) ? null : _links.To(greeting.Silo)))
         {
             return;
         }
 
-        peer.Home ??= HasHome && greeting.IsRunning ? peer.Link?.Name : null;
+        peer.Home ??= server.HasHome && greeting.IsRunning ? peer.Link?.Name : null;
         if (before is { IsRunning: true } && greeting.IsRunning)
         {
-            WatchPeers(restarted: peer);
+            Watch(restarted: peer);
         }
 
-        WatchPeers();
+        Watch();
         if (!_records.AreAtHome && peer.Link is not null && !greeting.Silo.Equals(before?.Silo))
         {
-            // A call makes this silo learn the peer's address now. When callers need it, the silo that knows it may be lost with the leader.
+            // A call makes this silo learn the peer's address now. When callers need it, the silo that knows it may be lost with the
+            // leader.
             peer.Told = 0;
             GreetPeers();
         }
     }
 
     /// <summary>Follows the load of the silos, and looks at the peers if one has come or gone since the last look.</summary>
-    private void WatchSilos()
+    public void WatchSilos()
     {
-        _process?.Core?.Slowdown = _environment is { Clock.IsHeld: true } ? 1 : _links.Slowdown;
+        server.CurrentProcess?.Core?.Slowdown = server.Environment is { Clock.IsHeld: true } ? 1 : _links.Slowdown;
         if (_watchedVersion != _links.Version)
         {
-            WatchPeers();
+            Watch();
             GreetPeers();
         }
     }
 
-    private void WatchPeers(Peer? restarted = null)
+    public void Watch(Peer? restarted = null)
     {
         _watchedVersion = _links.Version;
-        _process?.WatchPeers(
-            MustStayAwake ? null : Array.ConvertAll(_peers, peer => peer is null || peer == restarted ? ServerPresence.Unknown : peer.Presence));
+        server.CurrentProcess?.WatchPeers(
+            MustStayAwake
+                ? null
+                : Array.ConvertAll(_peers, peer => peer is null || peer == restarted ? ServerPresence.Unknown : peer.Presence));
     }
 }
