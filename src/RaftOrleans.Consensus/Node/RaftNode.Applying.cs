@@ -79,7 +79,7 @@ public partial class RaftNode
         _standby.AddBacklog(loan.Results.Count > 0 ? loan.Took : TimeSpan.Zero);
         foreach (QueryResult answer in loan.Answers)
         {
-            AnswerRead(_lender.TakeAnswered(), answer);
+            _answerer.AnswerRead(_lender.TakeAnswered(), answer);
         }
     }
 

@@ -128,7 +128,7 @@ public partial class RaftNode
     private readonly Queue<PendingRead> _unconfirmedReads = new(); // leader: their rounds are under way, in order
     private readonly List<PendingRead> _readsToForward = []; // follower: the leader was not asked yet
     private readonly Queue<(long Request, PendingRead Read)> _forwardedReads = new(); // follower: the leader was asked
-    private readonly List<PendingRead> _confirmedReads = []; // they wait for the state machine, the earliest deadline first
+    private readonly ReadAnswerer _answerer; // has the reads that wait for the state machine
 
     // Follower: number of the latest request to the leader. The first number is random, because an answer from before a crash must not
     // match a request after it: its index is older than the read.
@@ -142,7 +142,6 @@ public partial class RaftNode
     // ---- New since the last call of Collect -------------------------------------------------------------------------
     private readonly Outbox _outbox; // also holds messages that wait for a write
     private readonly List<(long, ProposalAnswer)> _proposalAnswers = [];
-    private readonly List<(long, ReadAnswer)> _readAnswers = [];
     private readonly List<SnapshotWork> _snapshotWork = [];
     private readonly List<TraceEvent> _trace = [];
     private Snapshot? _installed; // a leader's snapshot that has replaced the state
@@ -211,6 +210,7 @@ public partial class RaftNode
         _outbox = new Outbox(_rules);
         _growth = new LogGrowth(this);
         _lender = new StateLender(this, _growth);
+        _answerer = new ReadAnswerer(this, _lender, _rules);
         _sender = new SnapshotSender(this, _growth, _rules);
         _receiver = new SnapshotReceiver(this, _storage, _lender);
         _compactor = new Compactor(this, _growth, _lender, _standby, _sender);
