@@ -24,7 +24,9 @@ internal sealed class GatewayCredentials
         _given = given;
 
         // Editors and 'echo' end a file with a line break.
-        _secret = given.SecretFile is { } file ? ReadFile("secret", file, static path => File.ReadAllText(path).TrimEnd('\r', '\n')) : given.Secret;
+        _secret = given.SecretFile is { } file
+            ? ReadFile("secret", file, static path => TextFile.Read(path).TrimEnd('\r', '\n'))
+            : given.Secret;
         _authorities = given.Authority is { } authority ? ReadFile("authorities", authority, ReadAuthorities) : null;
         _certificate = given.Certificate is { } certificate ? ReadFile("client certificate", certificate, ReadCertificate) : null;
     }
@@ -92,6 +94,11 @@ internal sealed class GatewayCredentials
         try
         {
             return read(path);
+        }
+        catch (TextFormatException)
+        {
+            // The exception would show a byte of the secret.
+            throw CommandException.Usage($"the {what} in '{path}' is not text in UTF-8");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
         {

@@ -9,7 +9,7 @@ internal static class Uploads
     /// <summary>Whether the browser has failed to send a file. Blazor reports an upload that stalls as a timeout.</summary>
     public static bool IsBroken(Exception failure) => failure is IOException or JSException or TimeoutException;
 
-    /// <exception cref="LabException">The file is too large, or the browser has failed to send it.</exception>
+    /// <exception cref="LabException">The file is too large or not text, or the browser has failed to send it.</exception>
     public static async Task<string> ReadTextAsync(IBrowserFile file, long maxBytes, CancellationToken cancellation)
     {
         if (file.Size > maxBytes)
@@ -19,8 +19,14 @@ internal static class Uploads
 
         try
         {
-            using StreamReader text = new(file.OpenReadStream(maxBytes, cancellation));
-            return await text.ReadToEndAsync(cancellation);
+            await using Stream content = file.OpenReadStream(maxBytes, cancellation);
+            byte[] bytes = new byte[file.Size];
+            await content.ReadExactlyAsync(bytes, cancellation);
+            return TextFile.Decode(bytes);
+        }
+        catch (TextFormatException failure)
+        {
+            throw new LabException(LabFailure.Invalid, $"{file.Name}, {failure.Message}", failure);
         }
         catch (Exception failure) when (IsBroken(failure))
         {

@@ -29,18 +29,22 @@ internal static class HistoryReader
 
     private const int FirstBufferBytes = 64 * 1024;
 
-    /// <summary>Reads a history in UTF-8, or in UTF-16 with or without a byte order mark. The stream stays open.</summary>
+    /// <summary>Reads a history in UTF-8, or in UTF-16 with a byte order mark. The stream stays open.</summary>
     /// <exception cref="HistoryFormatException">The file is malformed; the message names the first place.</exception>
     public static OperationHistory Read(Stream utf8)
     {
-        var window = new ReadWindow(TextFile.ToUtf8(utf8), FirstBufferBytes);
         try
         {
+            var window = new ReadWindow(TextFile.ToUtf8(utf8), FirstBufferBytes);
             window.SkipByteOrderMarkAndSpace(out long linesSkipped);
             window.Fill(SampleBytes);
             return EventReader.Fits(Encoding.UTF8.GetString(window.Unread)) ? ReadEvents(window, linesSkipped)
                 : window.Unread is [(byte)'[', ..] ? ReadArray(window)
                 : ReadLines(window, linesSkipped);
+        }
+        catch (TextFormatException e)
+        {
+            throw new HistoryFormatException(HistoryFormat.Ndjson, e.Line, null, e.Problem, e);
         }
         catch (DecoderFallbackException e)
         {

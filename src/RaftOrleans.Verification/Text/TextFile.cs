@@ -3,14 +3,12 @@ using System.Text;
 namespace RaftOrleans.Verification;
 
 /// <summary>
-/// Reads text files in UTF-8, UTF-16 and UTF-32, with or without a byte order mark. Other encodings do not identify themselves. They are
-/// rejected at the first invalid byte and never read with replacement characters.
+/// Reads text files in UTF-8, or in the UTF-16 or UTF-32 that a byte order mark names. An invalid byte is an error, and never becomes a
+/// replacement character.
 /// </summary>
 internal static class TextFile
 {
     private const int HeadBytes = 4;
-
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Reads a whole file.</summary>
     /// <exception cref="TextFormatException">The file is not text.</exception>
@@ -41,75 +39,48 @@ internal static class TextFile
     /// <exception cref="TextFormatException">The bytes are not text.</exception>
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
-        Encoding encoding = Detect(bytes) ?? Utf8;
-        ReadOnlySpan<byte> mark = encoding.Preamble.IsEmpty ? Encoding.UTF8.Preamble : encoding.Preamble;
-        ReadOnlySpan<byte> text = bytes.StartsWith(mark) ? bytes[mark.Length..] : bytes;
+        Encoding encoding = EncodingOf(bytes[..Math.Min(bytes.Length, HeadBytes)].ToArray());
+        ReadOnlySpan<byte> text = bytes.StartsWith(encoding.Preamble) ? bytes[encoding.Preamble.Length..] : bytes;
         try
         {
             return encoding.GetString(text);
         }
-        catch (DecoderFallbackException)
+        catch (DecoderFallbackException e)
         {
-            throw Problem(text, encoding, ValidLength(text, encoding));
+            // The index may lie behind the first half of a surrogate pair.
+            string before = Encoding.GetEncoding(encoding.CodePage).GetString(text[..e.Index]).TrimEnd('\uFFFD');
+            string problem = encoding is UTF8Encoding
+                ? $"the byte {text[e.Index]:X2} is not UTF-8: save the file as UTF-8"
+                : "half a character (an unpaired surrogate, or the file was cut short)";
+            throw new TextFormatException(before.AsSpan().Count('\n') + 1, before.Length - before.LastIndexOf('\n'), problem);
         }
     }
 
     /// <summary>Converts a file to UTF-8 while it is read. A byte order mark stays, and the original stream stays open.</summary>
     /// <remarks>UTF-8 is unchanged. Half a character of UTF-16 or UTF-32 throws a <see cref="DecoderFallbackException"/>.</remarks>
+    /// <exception cref="TextFormatException">The file does not begin like text.</exception>
     public static Stream ToUtf8(Stream stream)
     {
         ArgumentNullException.ThrowIfNull(stream);
         byte[] head = new byte[HeadBytes];
-        int length = stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
-        Stream whole = new HeadedStream(head.AsMemory(0, length), stream);
-        return Detect(head.AsSpan(0, length)) is { } encoding
-            ? Encoding.CreateTranscodingStream(whole, encoding, Utf8, leaveOpen: true)
-            : whole;
+        head = head[..stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+        Encoding encoding = EncodingOf(head);
+        Stream whole = new HeadedStream(head, stream);
+        return encoding is UTF8Encoding ? whole : Encoding.CreateTranscodingStream(whole, encoding, Encoding.UTF8, leaveOpen: true);
     }
 
-    /// <summary>The encoding that a mark names, or that the zero bytes of a first Latin character show; null for UTF-8.</summary>
-    private static Encoding? Detect(ReadOnlySpan<byte> head) => head switch
+    /// <summary>The reader only reads the mark, because the encodings that it picks replace invalid bytes silently.</summary>
+    private static Encoding EncodingOf(byte[] head)
     {
-        [0xFF, 0xFE, 0, 0, ..] or [not 0, 0, 0, 0, ..] => new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
-        [0, 0, 0xFE, 0xFF, ..] or [0, 0, 0, not 0, ..] => new UTF32Encoding(bigEndian: true, byteOrderMark: true, throwOnInvalidCharacters: true),
-        [0xFF, 0xFE, ..] or [not 0, 0, ..] => new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
-        [0xFE, 0xFF, ..] or [0, not 0, ..] => new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
-        _ => null,
-    };
-
-    private static TextFormatException Problem(ReadOnlySpan<byte> text, Encoding encoding, int valid)
-    {
-        string before = encoding.GetString(text[..valid]);
-        int line = before.AsSpan().Count('\n') + 1;
-        int column = before.Length - before.LastIndexOf('\n');
-        if (encoding is not UTF8Encoding)
+        using StreamReader reader = new(new MemoryStream(head));
+        if (reader.ReadToEnd().Contains('\0', StringComparison.Ordinal))
         {
-            return new TextFormatException(line, column, "half a character (an unpaired surrogate, or the file was cut short)");
+            // Zeros are valid UTF-8, so the parser would otherwise complain about a character that no editor shows.
+            throw new TextFormatException(
+                1, 1, "this is not a text file, or it is UTF-16 or UTF-32 without a byte order mark: save it as UTF-8");
         }
 
-        if (text.Contains((byte)0))
-        {
-            return new TextFormatException(line, column, "this is not a text file");
-        }
-
-        // Nearly all files in other encodings come from Windows programs. Latin-1 shows the same letters.
-        byte wrong = text[valid];
-        string latin = wrong >= 0xA0 ? $" (in Windows-1252 it is '{(char)wrong}')" : "";
-        return new TextFormatException(line, column, $"the byte {wrong:X2} is not UTF-8{latin}: save the file as UTF-8");
-    }
-
-    /// <summary>The number of bytes that are whole characters. The exception may name the byte after the first invalid one.</summary>
-    private static int ValidLength(ReadOnlySpan<byte> text, Encoding encoding)
-    {
-        try
-        {
-            encoding.GetCharCount(text);
-            return text.Length;
-        }
-        catch (DecoderFallbackException e)
-        {
-            return ValidLength(text[..Math.Min(e.Index, text.Length - 1)], encoding);
-        }
+        return Encoding.GetEncoding(reader.CurrentEncoding.CodePage, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
     }
 
     /// <summary>A stream whose first bytes have already been read.</summary>

@@ -147,7 +147,7 @@ internal sealed class HistoryInputs(bool isEdn) : InputReader
 
     public override Task<IReadOnlyList<byte[]>> SamplesAsync() => Task.FromResult<IReadOnlyList<byte[]>>(isEdn
         ? Utf8(Edn, Appends, Transactions, Log)
-        : [.. Utf8(Operations, AsArray(Operations), JsonEvents, AsArray(JsonEvents)), Encoding.Unicode.GetBytes(Operations)]);
+        : [.. Utf8(Operations, AsArray(Operations), JsonEvents, AsArray(JsonEvents)), Encoding.Unicode.GetBytes('\uFEFF' + Operations)]);
 
     public override async Task<string?> FeedAsync(byte[] input)
     {

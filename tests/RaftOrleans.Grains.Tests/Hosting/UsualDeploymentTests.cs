@@ -43,6 +43,19 @@ public sealed class UsualDeploymentTests : IDisposable
     public void A_wrong_setting_is_named(string settings, string message) => Assert.Contains(
         message, Assert.Throws<OrleansConfigurationException>(() => _application.Check($"data {settings} raft-silo")).Message, StringComparison.Ordinal);
 
+    [Fact]
+    public void A_secret_that_is_not_text_is_rejected_and_not_shown()
+    {
+        string file = $"{_application.Data}.secret";
+        File.WriteAllText(file, Secret + "ä", Encoding.Latin1);
+
+        Exception refusal = Assert.Throws<OrleansConfigurationException>(
+            () => _application.Check($"data Raft:SecretFile={file} raft-silo"));
+
+        Assert.Contains("which is not text in UTF-8", refusal.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("byte E4", refusal.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("utf-8", "\n")]
     [InlineData("utf-16", " \r\n")]

@@ -59,7 +59,7 @@ public sealed class ScenarioLibraryTests : IDisposable
         string path = Write("a", 7);
         string text = File.ReadAllText(path);
         string other = Path.Combine(_directory.FullName, "x.yaml.txt");
-        foreach (Encoding encoding in (Encoding[])[Encoding.UTF8, Encoding.Unicode, new UnicodeEncoding(bigEndian: true, byteOrderMark: false)])
+        foreach (Encoding encoding in (Encoding[])[Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode])
         {
             File.WriteAllText(other, text, encoding);
             Assert.Equal("a", Library.Load(other).Name);

@@ -60,7 +60,7 @@ public sealed class SettingsFileTests : IDisposable
 
         SettingsException exception = Assert.Throws<SettingsException>(() => SettingsFile.Read(path));
 
-        Assert.Equal($"{path}, line 1, column 13: the byte FF is not UTF-8 (in Windows-1252 it is 'ÿ'): save the file as UTF-8", exception.Message);
+        Assert.Equal($"{path}, line 1, column 13: the byte FF is not UTF-8: save the file as UTF-8", exception.Message);
     }
 
     [Fact]

@@ -65,7 +65,8 @@ public sealed class EventHistoryTests
     [MemberData(nameof(Notations))]
     public void All_notations_give_the_same_history(string text)
     {
-        foreach (OperationHistory history in (OperationHistory[])[HistoryReader.Parse(text), HistoryReader.Read(new MemoryStream(Encoding.Unicode.GetBytes(text)))])
+        using MemoryStream utf16 = new([.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(text)]);
+        foreach (OperationHistory history in (OperationHistory[])[HistoryReader.Parse(text), HistoryReader.Read(utf16)])
         {
             Assert.Equal(
                 [(OperationFunction.Write, null, "1", null), (OperationFunction.Cas, "1", "2", null), (OperationFunction.Read, null, null, "2")],

@@ -11,11 +11,8 @@ public sealed class TextFileTests
     {
         { "utf-8", false },
         { "utf-8", true },
-        { "utf-16", false },
         { "utf-16", true },
-        { "utf-16BE", false },
         { "utf-16BE", true },
-        { "utf-32", false },
         { "utf-32", true },
         { "utf-32BE", true },
     };
@@ -33,6 +30,33 @@ public sealed class TextFileTests
     }
 
     [Theory]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    [InlineData("utf-32")]
+    [InlineData("utf-32BE")]
+    public void A_missing_byte_order_mark_is_named(string name)
+    {
+        byte[] bytes = Encoding.GetEncoding(name).GetBytes(Sample);
+
+        Exception[] refusals =
+        [
+            Assert.Throws<TextFormatException>(() => TextFile.Decode(bytes)),
+            Assert.Throws<HistoryFormatException>(() => HistoryReader.Read(new MemoryStream(bytes))),
+        ];
+
+        Assert.All(refusals, refusal => Assert.Contains("without a byte order mark", refusal.Message, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(new byte[] { 0xEF, 0xBB, 0xBF, 0x61, 0xC3 })]
+    [InlineData(new byte[] { 0xEF, 0xBB, 0xBF, 0x61, 0xE2, 0x82, 0x61 })]
+    [InlineData(new byte[] { 0xFF, 0xFE, 0x61, 0, 0x62 })]
+    [InlineData(new byte[] { 0xFE, 0xFF, 0, 0x61, 0xD8, 0 })]
+    [InlineData(new byte[] { 0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0, 0x62, 0 })]
+    public void A_byte_order_mark_does_not_excuse_a_broken_character(byte[] bytes) =>
+        Assert.Equal(2, Assert.Throws<TextFormatException>(() => TextFile.Decode(bytes)).Column);
+
+    [Theory]
     [InlineData("")]
     [InlineData("a")]
     [InlineData("ab")]
@@ -44,7 +68,7 @@ public sealed class TextFileTests
         TextFormatException refusal = Assert.Throws<TextFormatException>(() => TextFile.Decode(Encoding.Latin1.GetBytes("é".Length + "\nname: Zoë")));
 
         Assert.Equal((2, 9), (refusal.Line, refusal.Column));
-        Assert.Equal("line 2, column 9: the byte EB is not UTF-8 (in Windows-1252 it is 'ë'): save the file as UTF-8", refusal.Message);
+        Assert.Equal("line 2, column 9: the byte EB is not UTF-8: save the file as UTF-8", refusal.Message);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.AspNetCore.Components.Forms;
 using NSubstitute;
 using RaftOrleans.Consensus;
@@ -59,6 +60,25 @@ public sealed class SearchPageTests
         file.OpenReadStream(default, default).ReturnsForAnyArgs(_ => throw new TimeoutException());
 
         Assert.Equal(LabFailure.Invalid, (await Assert.ThrowsAsync<LabException>(() => Uploads.ReadTextAsync(file, 100, default))).Reason);
+    }
+
+    [Fact]
+    public async Task An_upload_is_decoded_like_a_file()
+    {
+        Assert.Equal("Zoë", await UploadAsync([.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes("Zoë")]));
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => UploadAsync(Encoding.Latin1.GetBytes("Zoë")));
+
+        Assert.Equal("run.json, line 1, column 3: the byte EB is not UTF-8: save the file as UTF-8", refusal.Message);
+    }
+
+    private static Task<string> UploadAsync(byte[] bytes)
+    {
+        IBrowserFile file = Substitute.For<IBrowserFile>();
+        file.Name.Returns("run.json");
+        file.Size.Returns(bytes.Length);
+        file.OpenReadStream(default, default).ReturnsForAnyArgs(_ => new MemoryStream(bytes));
+        return Uploads.ReadTextAsync(file, 100, default);
     }
 
     private SearchDesk NewDesk(Machine machine) => new(new SearchPlays(machine, new SavedRuns(), new KeptFiles()), _tab);

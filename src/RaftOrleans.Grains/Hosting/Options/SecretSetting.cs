@@ -21,8 +21,13 @@ internal static class SecretSetting
         {
             return secret is { Length: > 0 } ? Refuse($"and {section.Path}:Secret is set too; remove one of them")
                 : new FileInfo(path).Length > MaxFileBytes ? Refuse($"which has more than {MaxFileBytes} bytes")
-                : File.ReadAllText(path).Trim() is { Length: > 0 } text ? text
+                : TextFile.Read(path).Trim() is { Length: > 0 } text ? text
                 : Refuse("which is empty");
+        }
+        catch (TextFormatException)
+        {
+            // The exception would show a byte of the secret.
+            return Refuse("which is not text in UTF-8");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

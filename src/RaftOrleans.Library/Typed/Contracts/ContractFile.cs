@@ -47,11 +47,12 @@ internal static class ContractFile
     {
         try
         {
-            return JsonSerializer.Deserialize<StoredContract>(File.ReadAllText(path), Readable) is { Machine: not null, State: not null, Commands: not null, Types: not null, TypesInCommands: not null } stored
+            StoredContract? stored = JsonSerializer.Deserialize<StoredContract>(TextFile.Read(path), Readable);
+            return stored is { Machine: not null, State: not null, Commands: not null, Types: not null, TypesInCommands: not null }
                 ? stored
                 : throw new JsonException("a part is missing");
         }
-        catch (JsonException error)
+        catch (Exception error) when (error is JsonException or TextFormatException)
         {
             throw new InvalidOperationException($"{path} is not a contract: {error.Message}; put back its deployed version", error);
         }

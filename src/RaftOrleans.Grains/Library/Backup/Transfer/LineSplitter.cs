@@ -8,7 +8,7 @@ internal sealed class LineSplitter(Stream input, int maxLineBytes = LineSplitter
     /// <summary>Room for the largest state with each byte as an escape.</summary>
     public const int MaxLineBytes = 128 << 20;
 
-    private readonly Stream _text = TextFile.ToUtf8(input);
+    private Stream? _text;
     private byte[] _buffer = new byte[Math.Min(64 << 10, maxLineBytes)];
     private int _start;
     private int _end;
@@ -88,9 +88,14 @@ internal sealed class LineSplitter(Stream input, int maxLineBytes = LineSplitter
 
         try
         {
+            _text ??= TextFile.ToUtf8(input);
             int count = _text.Read(_buffer.AsSpan(_end));
             _end += count;
             return count > 0;
+        }
+        catch (TextFormatException e)
+        {
+            throw new ImportFormatException(e.Line, null, $"cannot be read, because {e.Problem}");
         }
         catch (DecoderFallbackException)
         {

@@ -114,7 +114,7 @@ public sealed class RecordFormatTests
         {
             foreach (string text in (string[])[file, file + "\n", file.Replace('\n', '\r'), "\r\n" + file.ReplaceLineEndings(" \r\n\t\r\n") + "\r\n\r\n"])
             {
-                Assert.Equal(Show(Read(file)), Show(Read(encoding.GetBytes(text))));
+                Assert.Equal(Show(Read(file)), Show(Read(Encoding.UTF8.GetBytes(text))));
                 Assert.Equal(Show(Read(file)), Show(Read([.. encoding.Preamble, .. encoding.GetBytes(text)])));
             }
         }
@@ -130,7 +130,8 @@ public sealed class RecordFormatTests
             Assert.Equal(["1 one", "3 two", "4 3", "7 4", "7 "], Enumerable.Range(0, 5).Select(_ => Encoding.UTF8.GetString(lines.Next().Span) is var text ? $"{lines.Number} {text}" : ""));
         }
 
-        Assert.Contains("has 4 bytes or more", Assert.Throws<ImportFormatException>(() => new LineSplitter(new MemoryStream(new byte[9]), 4).Next()).Message, StringComparison.Ordinal);
+        LineSplitter tooLong = new(new MemoryStream("123456789"u8.ToArray()), 4);
+        Assert.Contains("has 4 bytes or more", Assert.Throws<ImportFormatException>(() => tooLong.Next()).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -180,7 +181,8 @@ public sealed class RecordFormatTests
     public void A_file_that_is_not_Unicode_is_named_as_such()
     {
         Assert.Contains("the byte E9, which is not UTF-8", Problem(Encoding.Latin1.GetBytes(HandMade)), StringComparison.Ordinal);
-        Assert.Contains("half a character", Problem(Encoding.Unicode.GetBytes(HandMade)[..^1]), StringComparison.Ordinal);
+        Assert.Contains("half a character", Problem(Encoding.Unicode.GetBytes('\uFEFF' + HandMade)[..^1]), StringComparison.Ordinal);
+        Assert.Contains("without a byte order mark", Problem(Encoding.Unicode.GetBytes(HandMade)), StringComparison.Ordinal);
         Assert.Contains("compressed", Problem([0x1F, 0x8B, 8, 0, 0, 0]), StringComparison.Ordinal);
 
         static string Problem(byte[] file) => Assert.Throws<ImportFormatException>(() => Read(file)).Message;
