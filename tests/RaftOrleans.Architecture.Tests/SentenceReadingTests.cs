@@ -12,11 +12,11 @@ public partial class SentenceReadingTests
         "ReleasedText.cs", "RecordedNotes.cs",
 
         // The texts of .NET, YamlDotNet, RocksDB and foreign files, which come without a code.
-        "CommandLine.cs", "ForeignFiles.cs", "JsonProblem.cs", "JsonText.cs", "MachineFailures.cs", "SiloCommandLine.cs", "Status.cs",
+        "CommandLine.cs", "ForeignFiles.cs", "JsonText.cs", "MachineFailures.cs", "SiloCommandLine.cs", "Status.cs",
         "YamlReader.cs",
 
         // These only shorten a text, or avoid showing the same words twice.
-        "HelpPrinter.cs", "LogTexts.cs", "MajorityHint.cs", "SpaceTimeTexts.cs", "Tables.cs",
+        "HelpPrinter.cs", "JsonProblem.cs", "LogTexts.cs", "MajorityHint.cs", "SpaceTimeTexts.cs", "Tables.cs",
 
         // A test names the words for which it waits.
         "FoundedCluster.cs",

@@ -45,7 +45,8 @@ internal static class GuestJson
         {
             string text = System.Text.Encoding.UTF8.GetString(line);
             string hint = text.TrimStart('\uFEFF', ' ').StartsWith('{') ? "" : "; print debug output to standard error";
-            throw new GuestFailedException($"its answer cannot be read: {JsonProblem.Reason(wrong)}; it was {Shorten(text)}{hint}", wrong);
+            string reason = JsonProblem.Reason(wrong) + (wrong.Path is null or "$" ? "" : $" (at {wrong.Path})");
+            throw new GuestFailedException($"its answer cannot be read: {reason}; it was {Shorten(text)}{hint}", wrong);
         }
     }
 

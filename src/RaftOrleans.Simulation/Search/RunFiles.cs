@@ -10,9 +10,11 @@ internal static class RunFiles
     /// <exception cref="LabException">The text is not such a file; the message says where and why.</exception>
     public static T Parse<T>(string json, JsonSerializerOptions options, string what, Func<T, string?> whyNot)
     {
+        JsonElement parsed = default;
         try
         {
             JsonUnicode.Check(json);
+            parsed = JsonElement.Parse(json, new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
             T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
             return whyNot(run) is { } problem
                 ? throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}")
@@ -20,7 +22,11 @@ internal static class RunFiles
         }
         catch (JsonException error)
         {
-            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {JsonProblem.Describe(error, json)}", error);
+            // Only errors of the serializer have a path.
+            string problem = error.Path is { } path
+                ? $"{JsonProblem.Place(error, json)}: {JsonMismatch.Describe(path, parsed, options.GetTypeInfo<T>())}"
+                : JsonProblem.Describe(error, json);
+            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}", error);
         }
         catch (NotSupportedException error)
         {

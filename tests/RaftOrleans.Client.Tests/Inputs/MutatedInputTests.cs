@@ -42,7 +42,7 @@ public sealed class MutatedInputTests
     [InlineData("edn", """#T#_{"process":"invoke","f":,"k-1\""", "line 1: ends within a string")]
     [InlineData("edn", """{:process 0 :type :invoke :f :read :key "\ud800"}""", "line 1: has a string with half a character")]
     [InlineData("edn", "start\n99999999999999999999 :invoke :read nil", "line 2: field 'process' is 99999999999999999999")]
-    [InlineData("histories", """{"process":0,"type":"invoke","f":"read","f":"write"}""", "the field 'f' appears twice")]
+    [InlineData("histories", """{"process":0,"type":"invoke","f":"read","f":"write"}""", "Duplicate property 'f'")]
     [InlineData("traces", """{"t":0,"n":"n1","e":"Start","why":"\udc00"}""", @"line 1: \udc00 is half a character")]
     [InlineData("scenarios", "steps:\n  - cut: { from: n4, to: [n1] majority.\n    say: n4 sees n2.\n", "not YAML")]
     [InlineData("scenarios", "steps:\n  - when: { leader: agreed }\n    :\n say: Three node", "cause: A key or a value is missing")]

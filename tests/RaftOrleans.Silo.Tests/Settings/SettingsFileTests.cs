@@ -43,7 +43,7 @@ public sealed class SettingsFileTests : IDisposable
     [InlineData("{\n\"A\" 1}", ", line 2, column 5: this is not JSON")]
     [InlineData("{\"A\": 1", ", line 1, column 8: this is not JSON")]
     [InlineData("[1]", " is not a JSON object: it begins with [1]")]
-    [InlineData("{\"A\": 1, \"A\": 2}", "this is not JSON, because the field 'A' appears twice")]
+    [InlineData("{\"A\": 1, \"A\": 2}", "this is not JSON, because duplicate property 'A'")]
     [InlineData("{\"Ab\": 1, \"aB\": 2}", "silo.json:1: aB appears twice, also as Ab")]
     public void What_cannot_be_read_is_said_with_its_place(string text, string error)
     {
