@@ -28,9 +28,7 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
     }
 
     /// <summary>The setting that counts for a key of the host.</summary>
-    public RawSetting? Find(string key) => _synonyms.GetValueOrDefault(key) ?? FindWritten(key);
-
-    public RawSetting? FindWritten(string key) => _settings.GetValueOrDefault(key);
+    public RawSetting? Find(string key) => _synonyms.GetValueOrDefault(key) ?? _settings.GetValueOrDefault(key);
 
     public void Set(RawSetting setting)
     {

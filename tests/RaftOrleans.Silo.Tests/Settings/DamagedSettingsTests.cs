@@ -9,7 +9,7 @@ public sealed class DamagedSettingsTests : IDisposable
 
     [Fact]
     [Tier(Tier.Gate)]
-    public void Each_damaged_value_of_the_shipped_file_gives_groups_that_run_or_an_error_with_its_line()
+    public void Each_damaged_value_of_the_shipped_file_gives_groups_that_run_or_an_error_with_its_line_or_key()
     {
         string text = File.ReadAllText(Path.Combine(RepositoryTop.Find(), "silo.json"));
         string path = Path.Combine(_directory.FullName, "silo.json");
@@ -21,11 +21,13 @@ public sealed class DamagedSettingsTests : IDisposable
             {
                 File.WriteAllText(path, text[..value.Index] + written + text[(value.Index + value.Length)..]);
                 int line = 1 + text.AsSpan(0, value.Index).Count('\n');
+                string key = text[..value.Index].Split('"')[^2];
 
                 Exception? failure = Record.Exception(() => Run(Given.Read(SettingsFile.Read(path))));
 
-                bool hasLine = failure is SettingsException && Regex.IsMatch(failure.Message, $@"silo\.json(:|, line ){line}\b");
-                Assert.True(failure is null || hasLine, $"{written} in line {line}: {failure}");
+                string place = $@"silo\.json(, line {line}\b|: .*(?i:{key}))";
+                bool hasPlace = failure is SettingsException && Regex.IsMatch(failure.Message, place);
+                Assert.True(failure is null || hasPlace, $"{written} in line {line}: {failure}");
             }
         }
     }

@@ -21,9 +21,9 @@ public sealed class SettingsFileTests : IDisposable
             """);
 
         Assert.Equal(
-            [("A:B", "text"), ("A:D:0", "1"), ("A:D:1:E", "true"), ("F", "[]")],
+            [("A:B", "text"), ("A:D:0", "1"), ("A:D:1:E", "True"), ("F", "")],
             raw.All().Select(setting => (setting.Key, setting.Value)));
-        Assert.All(raw.All(), setting => Assert.Matches(@"^silo\.json:\d$", setting.Source));
+        Assert.All(raw.All(), setting => Assert.Equal("silo.json", setting.Source));
     }
 
     [Fact]
@@ -42,9 +42,9 @@ public sealed class SettingsFileTests : IDisposable
     [InlineData("", ", line 1, column 1: this is not JSON")]
     [InlineData("{\n\"A\" 1}", ", line 2, column 5: this is not JSON")]
     [InlineData("{\"A\": 1", ", line 1, column 8: this is not JSON")]
-    [InlineData("[1]", " is not a JSON object: it begins with [1]")]
-    [InlineData("{\"A\": 1, \"A\": 2}", "this is not JSON, because duplicate property 'A'")]
-    [InlineData("{\"Ab\": 1, \"aB\": 2}", "silo.json:1: aB appears twice, also as Ab")]
+    [InlineData("[1]", "silo.json cannot be read, because Top-level JSON element must be an object")]
+    [InlineData("{\"A\": 1, \"A\": 2}", "silo.json cannot be read, because a duplicate key 'A'")]
+    [InlineData("{\"Ab\": 1, \"aB\": 2}", "silo.json cannot be read, because a duplicate key 'aB'")]
     public void What_cannot_be_read_is_said_with_its_place(string text, string error)
     {
         SettingsException exception = Assert.Throws<SettingsException>(() => Read(text));

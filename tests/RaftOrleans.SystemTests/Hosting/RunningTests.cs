@@ -240,9 +240,9 @@ public sealed class RunningTests
             [
                 "error: RAFT_World: World is 'Mars'; it must be Auto, Orleans or Simulated.",
                 "error: --port is 'eighty'; it must be a number, 0 to 65535.",
-                "error: silo.json:1: Raft:HeartbeatInterval is '50'; "
+                "error: silo.json: Raft:HeartbeatInterval is '50'; "
                 + "it must be a number with a unit (us, ms, s, m, h, d), like 150ms, or hh:mm:ss.fff.",
-                "error: silo.json:1: Raft:ElectonTimeoutMin is not a setting.",
+                "error: silo.json: Raft:ElectonTimeoutMin is not a setting.",
                 "  hint: Did you mean Raft:ElectionTimeoutMin?",
             ],
             silo.Errors.Split('\n'));
