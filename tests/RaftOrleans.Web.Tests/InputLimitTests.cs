@@ -23,6 +23,18 @@ public sealed class InputLimitTests : ApiTest
         Assert.Empty(Lab.Default.Calls);
     }
 
+    /// <summary>The server stops reading such a body before its end.</summary>
+    [Fact]
+    public async Task A_chunked_body_far_beyond_the_limit_gets_413()
+    {
+        using HttpRequestMessage request = new(HttpMethod.Post, "/api/set") { Content = ApiHost.Json(new string(' ', 8 << 20)) };
+        request.Headers.TransferEncodingChunked = true;
+
+        JsonElement problem = await ApiHost.ReadAsync(await Host.Client.SendAsync(request), HttpStatusCode.RequestEntityTooLarge);
+
+        Assert.Equal("body", problem.GetProperty("field").GetString());
+    }
+
     /// <summary>Many senders escape every letter beyond ASCII, which takes three times as many bytes.</summary>
     [Fact]
     [Tier(Tier.Gate)]

@@ -9,6 +9,7 @@ namespace RaftOrleans.Web;
 /// Makes the record of a request. The serializer does it, once the JSON is known to fit: its own errors would not say in plain words which field
 /// is wrong and which values are allowed.
 /// </summary>
+/// <remarks>The binding of minimal APIs names a missing field only in its message, and accepts null in a list.</remarks>
 internal static class RequestBinder
 {
     private static readonly JsonSerializerOptions Options = Make();

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Text.Json;
@@ -47,7 +48,7 @@ internal static class RequestBody
             return JsonElement.Parse("{}");
         }
 
-        if (!IsJson(request.ContentType))
+        if (!IsJson(request))
         {
             throw WrongMediaType(request.ContentType);
         }
@@ -66,56 +67,28 @@ internal static class RequestBody
             + "'Content-Type: application/json'",
             HeaderNames.ContentType);
 
-    private static bool IsJson(string? contentType) => contentType is "application/json" or "application/json; charset=utf-8"
-        || (MediaTypeHeaderValue.TryParse(contentType, out MediaTypeHeaderValue? type)
-            && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
-                || type.Suffix.Equals("json", StringComparison.OrdinalIgnoreCase))
-            && (!type.Charset.HasValue || type.Charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase)));
+    private static bool IsJson(HttpRequest request) => request.HasJsonContentType()
+        && request.GetTypedHeaders().ContentType!.Charset.Value?.ToLowerInvariant() is null or "utf-8";
 
     // An escaped letter counts as one byte, so that clients that escape every letter beyond ASCII have the same limit.
     private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)
     {
-        if (request.ContentLength > (long)maxBytes * EscapeLength)
+        int maxEscaped = maxBytes * EscapeLength;
+        if (request.ContentLength > maxEscaped)
         {
             throw TooLarge(maxBytes);
         }
 
-        long escapes = 0;
-        using MemoryStream bytes = new((int)Math.Min(request.ContentLength ?? 0, maxBytes));
-        PipeReader reader = request.BodyReader;
-
         // Cancelled by a token, the read would stay open, and the server, which reads to the end of the body, would log an error.
+        PipeReader reader = request.BodyReader;
         await using CancellationTokenRegistration registration = cancellation.Register(reader.CancelPendingRead);
-        while (true)
-        {
-            ReadResult read = await reader.ReadAsync(CancellationToken.None);
-            foreach (ReadOnlyMemory<byte> part in read.Buffer)
-            {
-                escapes += part.Span.Count("\\u"u8);
-            }
+        ReadResult read = await reader.ReadAtLeastAsync(maxEscaped + 1, CancellationToken.None);
+        byte[] bytes = read.Buffer.ToArray();
+        reader.AdvanceTo(read.Buffer.End);
+        cancellation.ThrowIfCancellationRequested();
 
-            long length = bytes.Length + read.Buffer.Length;
-            bool fits = length <= (long)maxBytes * EscapeLength && length - (escapes * (EscapeLength - 1)) <= maxBytes;
-            if (fits)
-            {
-                foreach (ReadOnlyMemory<byte> part in read.Buffer)
-                {
-                    bytes.Write(part.Span);
-                }
-            }
-
-            reader.AdvanceTo(read.Buffer.End);
-            cancellation.ThrowIfCancellationRequested();
-            if (!fits)
-            {
-                throw TooLarge(maxBytes);
-            }
-
-            if (read.IsCompleted)
-            {
-                return bytes.ToArray();
-            }
-        }
+        int unescaped = bytes.Length - (bytes.AsSpan().Count("\\u"u8) * (EscapeLength - 1));
+        return bytes.Length <= maxEscaped && unescaped <= maxBytes ? bytes : throw TooLarge(maxBytes);
     }
 
     private static ApiException TooLarge(int maxBytes) =>
