@@ -1,5 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Web.Tests;
 
@@ -13,6 +17,8 @@ public sealed class ProxyTests : ApiTest
     [InlineData("/api/status", "/raft/")]
     [InlineData("/a/b/api/status", "/a/b")]
     [InlineData("/lab/api/status", null)]
+    [InlineData("/lab/api/status", "/")]
+    [InlineData("/outer/api/status", "/outer, /inner")]
     public async Task It_may_cut_its_path_off_or_pass_it_on(string path, string? prefix) =>
         Assert.Equal(HttpStatusCode.OK, (await AskAsync(path, prefix)).StatusCode);
 
@@ -46,6 +52,29 @@ public sealed class ProxyTests : ApiTest
         JsonElement problem = await ApiHost.ReadAsync(await AskAsync("/api/status", prefix), HttpStatusCode.BadRequest);
 
         Assert.Equal("X-Forwarded-Prefix", problem.GetProperty("field").GetString());
+    }
+
+    [Theory]
+    [InlineData("127.0.0.2", true)]
+    [InlineData("::1", true)]
+    [InlineData("192.0.2.7", true)]
+    [InlineData("::ffff:192.0.2.7", true)]
+    [InlineData("198.51.100.7", false)]
+    public async Task Only_a_trusted_proxy_is_believed_and_none_about_the_host(string sender, bool isTrusted)
+    {
+        RaftApiOptions api = new() { TrustedProxies = [System.Net.IPNetwork.Parse("192.0.2.0/24")] };
+        ForwardedHeadersMiddleware forwarding = new(
+            static _ => Task.CompletedTask, NullLoggerFactory.Instance, Options.Create(ProxyMiddleware.Forwarding(api)));
+        DefaultHttpContext context = new() { Connection = { RemoteIpAddress = IPAddress.Parse(sender) } };
+        HttpRequest request = context.Request;
+        (request.Scheme, request.Host) = ("http", new HostString("evil.example"));
+        request.Headers["X-Forwarded-Proto"] = "https";
+        request.Headers["X-Forwarded-Prefix"] = "/raft";
+        request.Headers["X-Forwarded-Host"] = "localhost";
+
+        await forwarding.Invoke(context);
+
+        Assert.Equal((isTrusted, isTrusted, "evil.example"), (request.IsHttps, request.PathBase == "/raft", request.Host.Value));
     }
 
     private protected override void Configure(RaftApiOptions options) => options.BasePath = "/lab";
