@@ -14,6 +14,9 @@ internal static partial class ApiDescription
 {
     private const string Token = "token";
 
+    private const string PagePolicy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
+        + "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+
     public static void AddApiDescription(this IServiceCollection services) =>
         services.AddOpenApi("v1", options =>
         {
@@ -44,21 +47,17 @@ internal static partial class ApiDescription
     public static void MapApiDescription(this IEndpointRouteBuilder routes)
     {
         routes.MapOpenApi("/openapi/{documentName}.json");
-        MapPageFile(routes, ApiPaths.Page, "docs.html", "text/html");
-        MapPageFile(routes, ApiPaths.Page + "/docs.js", "docs.js", "text/javascript");
-        MapPageFile(routes, ApiPaths.Page + "/docs.css", "docs.css", "text/css");
+        RouteGroupBuilder page = routes.MapGroup("").ExcludeFromDescription();
+        page.AddEndpointFilter(static (context, next) =>
+        {
+            context.HttpContext.Response.Headers.ContentSecurityPolicy = PagePolicy;
+            return next(context);
+        });
+        page.MapSwaggerUI(ApiPaths.Page.TrimStart('/'), static options => options.IndexStream = static () => PageFile("docs.html"));
+        page.MapGet(ApiPaths.Page + "/docs.js", static () => Results.Stream(PageFile("docs.js"), "text/javascript; charset=utf-8"));
     }
 
-    /// <summary>Serves a file of the page that shows the API. It lies in the assembly, so the page needs no folder and no other host.</summary>
-    private static void MapPageFile(IEndpointRouteBuilder routes, string path, string file, string mediaType) => routes.MapGet(path, context =>
-    {
-        context.Response.Headers.CacheControl = "no-cache";
-        context.Response.Headers.ContentSecurityPolicy =
-            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
-            + "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
-        Stream content = typeof(ApiDescription).Assembly.GetManifestResourceStream($"Page.{file}")!;
-        return Results.Stream(content, $"{mediaType}; charset=utf-8").ExecuteAsync(context);
-    }).ExcludeFromDescription();
+    private static Stream PageFile(string name) => typeof(ApiDescription).Assembly.GetManifestResourceStream($"Page.{name}")!;
 
     /// <summary>A host without a token ignores the header, so one client serves both kinds of host.</summary>
     private static void DescribeToken(OpenApiDocument document)

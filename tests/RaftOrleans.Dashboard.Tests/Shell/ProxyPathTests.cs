@@ -31,9 +31,12 @@ public sealed class ProxyPathTests : DashboardTest
         NodeId leader = (await Group.GetStatusAsync()).Leader;
         await Host.GroupAsync("the write to be committed", status => status.Node(leader).CommitIndex > 1);
 
+        // The dashboard's cookie would stand in for the token.
+        await Page.GotoAsync("about:blank");
+        await Page.Context.ClearCookiesAsync();
         await VisitAsync("docs");
 
-        // The page asks again as soon as the token is there, be it with the last letter or when the field is left.
+        // The page asks again when the user leaves the field of the token.
         await Page.RunAndWaitForResponseAsync(
             async () =>
             {
@@ -41,9 +44,11 @@ public sealed class ProxyPathTests : DashboardTest
                 await Page.GetByLabel("Access token").PressAsync("Tab");
             },
             response => response.Url == Host.Address + "openapi/v1.json" && response.Ok);
+        await Page.GetByPlaceholder("Filter by").FillAsync("/api/status");
         await Page.GetByText("/api/status", new() { Exact = true }).ClickAsync();
         await Page.RunAndWaitForResponseAsync(
-            () => Page.GetByRole(AriaRole.Button, new() { Name = "Send" }).First.ClickAsync(), response => response.Url == Host.Address + "api/status" && response.Ok);
+            () => Page.GetByRole(AriaRole.Button, new() { Name = "Execute" }).First.ClickAsync(),
+            response => response.Url == Host.Address + "api/status" && response.Ok);
 
         // Without the token the description is refused at first, which the browser notes among its errors.
         Forgive();

@@ -50,7 +50,7 @@ public sealed class TokenGuardTests : ApiTest
     [Fact]
     public async Task The_page_that_asks_for_the_token_is_served_without_it()
     {
-        foreach (string path in (string[])["/docs", "/docs/docs.js", "/docs/docs.css"])
+        foreach (string path in (string[])["/docs", "/docs/docs.js", "/docs/swagger-ui-bundle.js", "/docs/swagger-ui.css"])
         {
             Assert.Equal(HttpStatusCode.OK, (await Host.Client.GetAsync(path)).StatusCode);
         }

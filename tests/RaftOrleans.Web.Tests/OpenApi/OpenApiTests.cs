@@ -196,7 +196,7 @@ public sealed class OpenApiTests : ApiTest
 
         Assert.Equal("text/html", docs.Content.Headers.ContentType?.MediaType);
         Assert.Contains("default-src 'none'", Assert.Single(docs.Headers.GetValues("Content-Security-Policy")), StringComparison.Ordinal);
-        Assert.Contains("/docs/docs.js", page, StringComparison.Ordinal);
+        Assert.Contains("src=\"docs.js\"", page, StringComparison.Ordinal);
         Assert.Contains("/openapi/v1.json", script, StringComparison.Ordinal);
         Assert.DoesNotContain("://", page + script, StringComparison.Ordinal);
         Assert.DoesNotContain("innerHTML", script, StringComparison.Ordinal);
