@@ -114,7 +114,7 @@ internal sealed class DiagramCommands : ICommandGroup
         using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         return recorded is null && nodes is not null ? throw CommandException.Usage($"--node replays a run, but {path} is a trace")
             : recorded is null ? Read(path)
-            : (nodes is null ? recorded : new GuestSearch(nodes).Explain(recorded.Plan, 0).Run).Record().Trace;
+            : (nodes is null ? recorded : new GuestSearch(nodes).Examine(recorded.Plan, 0).Run).Record().Trace;
     }
 
     private static IReadOnlyList<TraceStep> Read(string path) => FileInput.Read(path, () =>

@@ -56,9 +56,6 @@ internal sealed class RequestException(RequestFailure reason, string message, st
 {
     public RequestFailure Reason => reason;
 
-    /// <summary>The leader that the answering node knows of, or null.</summary>
-    public string? Leader { get; init; }
-
     internal FailureCode Code { get; init; }
 
     private static int ExitCodeOf(RequestFailure reason) => reason switch

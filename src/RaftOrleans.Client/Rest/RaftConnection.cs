@@ -21,10 +21,6 @@ internal sealed record Write(string Route, ChangeRequest Body, string? Node = nu
 internal readonly record struct ReadArguments(string Consistency, TimeSpan MaxAge = default, long MinIndex = 0)
 {
     public static IReadOnlyList<string> Words { get; } = ["linearizable", "lease", "bounded", "session", "stale"];
-
-    public static ReadArguments Linearizable { get; } = new("linearizable");
-
-    public static ReadArguments Stale { get; } = new("stale");
 }
 
 /// <summary>

@@ -32,7 +32,6 @@ internal static class Refusals
         Diagnostic? message = Reword(reason, problem);
         return new RequestException(reason, message?.ToString() ?? problem.Text, Advice(reason, problem))
         {
-            Leader = problem.Leader,
             Code = problem.Code,
             Diagnostic = message,
         };

@@ -36,9 +36,6 @@ public sealed partial record ScenarioEntry
             .Distinct(),
     ];
 
-    /// <summary>Its faults that Raft does not promise to survive.</summary>
-    internal IEnumerable<ScenarioFault> Beyond => Scenario.Model.Where(static fault => fault.Value == FaultCoverage.Beyond).Select(static fault => fault.Key);
-
     /// <summary>Whether it contains all words; a number means its own or that of a section.</summary>
     public bool Matches(string words)
     {

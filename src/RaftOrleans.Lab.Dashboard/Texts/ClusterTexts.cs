@@ -26,7 +26,6 @@ internal static class ClusterTexts
     public const string KeyRestart = "Restart the selected node, or the leader";
     public const string KeyTimeOut = "Make the selected node, or the next follower, time out and start an election";
     public const string KeyTimeOutAll = "Align the timers so that all followers start an election at once and split the vote";
-    public const string KeyFullScreen = "Show the ring in full screen";
     public const string KeyNothing = "Clear the selection";
     internal const string KeyScreen = "Fill the screen with this page";
     internal const string Screen = "Full screen";

@@ -24,11 +24,7 @@ internal static class CommonTexts
     public const string Looking = "Loading the group...";
     public const string Simulated = "Simulated";
     public const string Orleans = "Orleans";
-    public const string Pause = "Pause time";
-    public const string Resume = "Let time run";
     public const string PauseOrResume = "Pause or resume time";
-    public const string RealTime = "real time";
-    public const string Speed = "Speed of time";
     public const string ConnectionLost = "The connection to the host was lost. Trying again...";
     public const string PageFailed = "This page has failed.";
     public const string Reload = "Reload";

@@ -11,7 +11,6 @@ internal static class LogTexts
     public const string LegendTitle = "Legend of the logs";
     public const string Node = "Node";
     public const string Overview = "Where you are in the logs";
-    public const string Empty = "No entries yet.";
     public const string First = "First entry";
     public const string Newest = "Newest entries";
     public const string NextDifference = "First difference";
@@ -37,7 +36,6 @@ internal static class LogTexts
     internal const string Unsynced = "not on disk yet";
     internal const string NoLeader = "No node leads, so no log is the one that the others must match.";
     public const string Compacted = "in the snapshot";
-    public const string Different = "differs";
 
     public static string Commit(NodeId node, long index) => $"{node} knows that the log is committed up to entry {index}";
 

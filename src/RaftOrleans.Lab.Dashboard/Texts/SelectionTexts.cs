@@ -10,14 +10,11 @@ internal static class SelectionTexts
     public const string Close = "Clear the selection";
     public const string Gone = "It no longer exists.";
 
-    public const string VotedFor = "Voted for";
     public const string Votes = "Votes it got";
     public const string Follows = "Follows";
     public const string StandsIn = "Election timeout in";
     public const string Log = "Log";
     public const string Durable = "On disk";
-    public const string Committed = "Committed";
-    public const string Applied = "Applied";
     public const string Snapshot = "Snapshot";
     public const string Members = "Members";
     public const string LastSeen = "Last heard from";
@@ -31,8 +28,6 @@ internal static class SelectionTexts
     public const string Side = "Can reach";
 
     public const string Peer = "Follower";
-    public const string Match = "Match";
-    public const string Next = "Next";
     public const string Inflight = "In flight";
     public const string State = "State";
 

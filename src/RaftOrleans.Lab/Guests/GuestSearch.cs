@@ -23,16 +23,12 @@ internal sealed class GuestSearch(NodePool pool)
         return SwarmSearch.Run(options, seed => Try(options.GuestPlanOf(seed), cancellation), progress, cancellation);
     }
 
-    /// <summary>Makes a run twice, compares, and makes it smaller if it fails. The result has what the nodes answer, so it can be looked at without them.</summary>
+    /// <summary>
+    /// Makes a run twice, compares, and makes it smaller if it fails. The result has what the nodes answer, so it can be looked at without
+    /// them.
+    /// </summary>
     /// <param name="maxRuns">Most runs to try; 0 leaves it as it is.</param>
-    /// <returns>The run, and the first answer that differs where the program does not repeat it.</returns>
-    public (FailingRun Run, GuestDifference? Difference) Explain(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress = null)
-    {
-        GuestExplanation found = Examine(plan, maxRuns, progress);
-        return (found.Run, found.Difference);
-    }
-
-    /// <summary>Does the same as <see cref="Explain"/>, and also returns the standard error of the nodes.</summary>
+    /// <returns>The run, the standard error of the nodes, and the first answer that differs where the program does not repeat it.</returns>
     public GuestExplanation Examine(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress = null)
     {
         ArgumentNullException.ThrowIfNull(plan);

@@ -68,14 +68,12 @@ internal sealed class StepRecorder(Action<TraceStep> sink)
     /// <summary>Records an action on a node or on the network.</summary>
     /// <param name="node">The node, or <see cref="NodeId.None"/>.</param>
     /// <param name="happened">One of <see cref="TraceEvents"/>.</param>
-    /// <param name="isFaulty">For network, disks and clocks: whether anything is wrong from now on.</param>
-    public void Done(TimeSpan time, NodeId node, string happened, string? why = null, bool? isFaulty = null) => sink(new TraceStep
+    public void Done(TimeSpan time, NodeId node, string happened, string? why = null) => sink(new TraceStep
     {
         Time = time,
         Node = node,
         Event = happened,
         Why = why,
-        IsFaulty = isFaulty,
     });
 
     /// <summary>Records a change of faults, with its <see cref="TraceStep.Faults"/>.</summary>

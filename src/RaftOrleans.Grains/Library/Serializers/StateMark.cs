@@ -21,7 +21,6 @@ internal sealed class StateMark
         string[] parts = name.Split('/', 3);
         (Name, _bytes) = (name, [.. Start, .. Encoding.UTF8.GetBytes(name), 0]);
         IsDefault = parts[0] == OfAll;
-        IsInOptions = parts[0] == OfOptions;
         Class = name is OfAll or OfLibrary ? nameof(JsonGrainStorageSerializer) : parts.ElementAtOrDefault(1);
         Key = parts is [OfKey, _, string key] ? key : null;
     }
@@ -39,8 +38,6 @@ internal sealed class StateMark
 
     /// <summary>Whether it is the application's serializer for all storages.</summary>
     public bool IsDefault { get; }
-
-    public bool IsInOptions { get; }
 
     /// <summary>The key of a keyed service; null for any other serializer.</summary>
     public string? Key { get; }

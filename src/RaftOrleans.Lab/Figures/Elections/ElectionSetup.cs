@@ -26,17 +26,8 @@ internal sealed record ElectionSetup
     /// </summary>
     public bool HasUnequalLogs { get; init; }
 
-    /// <summary>Share of messages that are lost while time is taken, 0 to below 1; default 0.</summary>
-    public double Loss { get; init; }
-
     /// <summary>While time is taken each clock runs up to this share too fast or too slow, drawn evenly; 0 to below 1, default 0.</summary>
     public double ClockDrift { get; init; }
-
-    /// <summary>How many of the servers are far away; default 0. They are the last ones that are not down.</summary>
-    public int Far { get; init; }
-
-    /// <summary>Added to the time of messages from and to distant nodes during the measurement; default zero.</summary>
-    public TimeSpan FarDelay { get; init; }
 
     /// <summary>Servers begin in terms from 0 to this, drawn evenly; default 0. Only for <see cref="ElectionStart.FreshTimers"/>.</summary>
     public int TermSpread { get; init; }

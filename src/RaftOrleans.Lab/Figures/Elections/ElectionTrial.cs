@@ -76,7 +76,6 @@ internal sealed class ElectionTrial
 
         _isMeasured = true;
         SetClocks();
-        SetLinks();
         return new ElectionWatch(_world, _group, _setup.Start);
     }
 
@@ -157,7 +156,7 @@ internal sealed class ElectionTrial
         }
 
         DeterministicRandom random = Random(TermPurpose);
-        SetLinkFaults(static _ => new LinkFaults(Drop: 1));
+        SetLinkFaults(new LinkFaults(Drop: 1));
         foreach (SimulatedNode node in _group.Nodes.Where(node => node.Core is not null))
         {
             for (int terms = random.NextInt32(_setup.TermSpread + 1); terms > 0; terms--)
@@ -169,24 +168,14 @@ internal sealed class ElectionTrial
             _group.Restart(node.Id);
         }
 
-        SetLinkFaults(static _ => LinkFaults.None);
+        SetLinkFaults(LinkFaults.None);
     }
 
-    private void SetLinks()
-    {
-        int firstFar = _setup.Nodes - _setup.Failed - _setup.Far + 1;
-        if (_setup.Loss > 0 || _setup.Far > 0)
-        {
-            SetLinkFaults(link => new LinkFaults(
-                Drop: _setup.Loss, Delay: link.From.Number >= firstFar || link.To.Number >= firstFar ? _setup.FarDelay : TimeSpan.Zero));
-        }
-    }
-
-    private void SetLinkFaults(Func<SimulatedLink, LinkFaults> faults)
+    private void SetLinkFaults(LinkFaults faults)
     {
         foreach (SimulatedLink link in _group.Links)
         {
-            link.Faults = faults(link);
+            link.Faults = faults;
         }
     }
 

@@ -98,7 +98,7 @@ internal sealed class HistoryPicture
         List<(long Client, int Lane, Operation Operation)> placed = PlaceRows(out List<(long Client, int Row)> names, out int rows);
         double top = _options.Bands.Count > 0 ? 44 : 26;
         double bottom = top + (rows * RowHeight) + 6;
-        DrawBands(top, bottom);
+        DrawBands(bottom);
         DrawAxis(bottom);
         foreach ((long client, int row) in names)
         {
@@ -152,7 +152,7 @@ internal sealed class HistoryPicture
         return placed;
     }
 
-    private void DrawBands(double top, double bottom)
+    private void DrawBands(double bottom)
     {
         double free = double.NegativeInfinity;
         double[] elected = [.. _options.Bands.Where(static band => band.Color == ReportColor.Leader).Select(band => X(band.From)).Order()];

@@ -9,13 +9,14 @@ internal static class LogPicture
     private const double CellHeight = 26;
     private const double RowHeight = 38;
 
-    /// <param name="most">Most entries of each log that are drawn: the last ones.</param>
-    public static string Draw(IReadOnlyList<NodeLog> logs, int most = 32)
+    /// <summary>Most entries of each log that are drawn: the last ones.</summary>
+    private const int MaxEntries = 32;
+
+    public static string Draw(IReadOnlyList<NodeLog> logs)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
         var canvas = new SvgCanvas();
         long last = logs.Count == 0 ? 0 : logs.Max(log => log.LastIndex);
-        long first = Math.Max(1, last - most + 1);
+        long first = Math.Max(1, last - MaxEntries + 1);
         for (long index = first; index <= last; index++)
         {
             canvas.Text(X(index) + (CellWidth / 2), Top - 8, $"{index}", ReportColor.Muted, 10, "middle");

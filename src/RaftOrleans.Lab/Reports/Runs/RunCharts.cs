@@ -78,8 +78,8 @@ internal sealed class RunCharts(RunEvidence evidence, TraceStory story)
     public IReadOnlyList<ChartBand> HistoryBands() =>
     [
         .. story.Reigns.Select(reign => new ChartBand(
-            Ticks(reign.From), Ticks(reign.To), $"{reign.Node} leads term {reign.Term}", ReportColor.Leader)),
-        .. story.ChartFaults.Select(fault => new ChartBand(Ticks(fault.From), Ticks(fault.To), Words(fault))),
+            reign.From.Ticks, reign.To.Ticks, $"{reign.Node} leads term {reign.Term}", ReportColor.Leader)),
+        .. story.ChartFaults.Select(fault => new ChartBand(fault.From.Ticks, fault.To.Ticks, Words(fault))),
     ];
 
     private static bool IsRead(Operation operation) => operation.Function == OperationFunction.Read;
@@ -89,9 +89,7 @@ internal sealed class RunCharts(RunEvidence evidence, TraceStory story)
     private static double Milliseconds(Operation operation) =>
         Math.Max(0.001, (operation.Return!.Value - operation.Call) / (double)TimeSpan.TicksPerMillisecond);
 
-    private double Ticks(TimeSpan time) => (time + evidence.Began).Ticks;
-
-    private double Seconds(long ticks) => (ticks - evidence.Began.Ticks) / (double)TimeSpan.TicksPerSecond;
+    private static double Seconds(long ticks) => ticks / (double)TimeSpan.TicksPerSecond;
 
     private IEnumerable<Operation> Answered() =>
         evidence.History.Operations.Where(operation => operation is { Outcome: OperationOutcome.Ok, Return: not null });

@@ -33,9 +33,6 @@ internal sealed record RunEvidence
     /// <summary>The clients' operations; times are ticks of 100 ns.</summary>
     public required OperationHistory History { get; init; }
 
-    /// <summary>When the run began, by the clock of the history.</summary>
-    public TimeSpan Began { get; init; }
-
     public IReadOnlyList<NodeLog> Logs { get; init; } = [];
 
     /// <inheritdoc cref="LeaderHistory.Gaps"/>

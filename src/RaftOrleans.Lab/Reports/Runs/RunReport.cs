@@ -199,7 +199,6 @@ internal sealed class RunReport
             Bands = _charts.HistoryBands(),
             Unit = "seconds",
             UnitsPerTick = 1.0 / TimeSpan.TicksPerSecond,
-            Zero = _evidence.Began.Ticks,
         });
         page.Picture(svg, HistoryReport.Caption(check, leftOut), fitsWidth: false);
         HistoryReport.AddGuarantees(page, GuaranteeChecker.Check(_evidence.History));

@@ -6,8 +6,6 @@ internal sealed record EntryRange(long First, long Last, LogTerms? Log)
 {
     private const int MaxListedTerms = 4;
 
-    public static EntryRange None { get; } = new(1, 0, null);
-
     public bool IsEmpty => Last < First;
 
     /// <summary>The last entry alone.</summary>
