@@ -17,9 +17,6 @@ public partial class SentenceReadingTests
 
         // These only shorten a text, or avoid showing the same words twice.
         "HelpPrinter.cs", "JsonProblem.cs", "LogTexts.cs", "MajorityHint.cs", "SpaceTimeTexts.cs", "Tables.cs",
-
-        // A test names the words for which it waits.
-        "FoundedCluster.cs",
     ];
 
     [Fact]

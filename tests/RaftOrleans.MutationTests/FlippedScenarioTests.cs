@@ -1,5 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Lab.Tests;
 using RaftOrleans.Simulation;
 
 namespace RaftOrleans.MutationTests;
@@ -25,7 +26,8 @@ public sealed class FlippedScenarioTests
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
 
         Assert.All(Seeds, seed => Assert.False(
-            ScenarioRunner.RunSimulated(scenario.Off!.TakeFrom(scenario), new ScenarioRunOptions { Seed = seed }).Held, $"seed {seed} holds"));
+            ScenarioRunner.RunSimulated(ScenarioChanges.Apply(scenario, isOff: true, []), new ScenarioRunOptions { Seed = seed }).Held,
+            $"seed {seed} holds"));
     }
 
     [Theory]
@@ -92,12 +94,12 @@ public sealed class FlippedScenarioTests
         if (option == "electionTimeoutMax")
         {
             // No follower notices during the lesson that the leader is gone, so the first election is made by hand.
-            scenario = ScenarioFile.WithOption(ScenarioFile.WithOption(scenario, option, value), "electionTimeoutMin", "59m");
+            scenario = scenario.WithOption(option, value).WithOption("electionTimeoutMin", "59m");
             scenario = scenario with { Steps = [new ScenarioStep { Action = new ScenarioAction.Campaign(new NodeSet(["n1"]), true) }, .. scenario.Steps] };
         }
         else
         {
-            scenario = ScenarioFile.WithOption(scenario, option, value);
+            scenario = scenario.WithOption(option, value);
         }
 
         Assert.All(Seeds, seed =>
@@ -112,8 +114,7 @@ public sealed class FlippedScenarioTests
     [InlineData("majorities-in-a-ring", "no election is won after the mark 'ring'")]
     public void Without_stickiness_and_PreVote_the_leader_does_not_stay(string name, string broken)
     {
-        Scenario scenario = ScenarioFile.WithOption(
-            ScenarioFile.WithOption(ScenarioLibrary.Shipped.Load(name), "preVote", "false"), "leaderStickiness", "false");
+        Scenario scenario = ScenarioLibrary.Shipped.Load(name).WithOption("preVote", "false").WithOption("leaderStickiness", "false");
 
         Assert.All(Seeds, seed => AssertBroken(broken, ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed })));
     }

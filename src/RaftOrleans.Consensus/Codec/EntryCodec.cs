@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Consensus;
 
-/// <summary>Log entries as bytes: a single one, or a run of neighbours in which only the first one carries its index.</summary>
+/// <summary>Log entries as bytes: a run of neighbours in which only the first one carries its index.</summary>
 /// <remarks>
 /// An entry is its term, timestamp in ticks of 100 ns, kind, and command with its length. Decoded commands may be slices of the input: it must
 /// not change afterwards, and it stays in memory as long as one of these entries does.
@@ -18,20 +18,6 @@ internal static class EntryCodec
     /// <summary>From this size on, in bytes, a decoded command has a buffer to itself, which a <see cref="DocumentItem"/> can keep.</summary>
     private const int OwnBufferBytes = 320;
 
-    /// <summary>Writes one entry.</summary>
-    /// <exception cref="ArgumentException">The entry is beyond <see cref="CodecLimits"/>. Nothing was written.</exception>
-    public static void Encode(LogEntry entry, IBufferWriter<byte> output) => EncodeRun(new ReadOnlySpan<LogEntry>(in entry), output);
-
-    /// <summary>Reads what <see cref="Encode"/> wrote.</summary>
-    public static LogEntry Decode(ReadOnlyMemory<byte> input)
-    {
-        LogEntry[] run = DecodeRun(input);
-        return run.Length == 1 ? run[0] : throw new CodecException(0, $"one entry, not {run.Length}");
-    }
-
-    /// <summary>A size in bytes that the encoded entry does not exceed.</summary>
-    public static int EstimateSize(LogEntry entry) => EstimateSize(new ReadOnlySpan<LogEntry>(in entry));
-
     /// <summary>Writes any number of neighbouring entries.</summary>
     /// <exception cref="ArgumentException">There is a gap, or an entry exceeds <see cref="CodecLimits"/>. Nothing was written.</exception>
     public static void EncodeRun(ReadOnlySpan<LogEntry> entries, IBufferWriter<byte> output)
@@ -42,9 +28,6 @@ internal static class EntryCodec
 
     /// <summary>Reads what <see cref="EncodeRun"/> wrote.</summary>
     public static LogEntry[] DecodeRun(ReadOnlyMemory<byte> input) => Codec.Decode(input, ReadRun);
-
-    /// <summary>A size in bytes that the encoded run does not exceed.</summary>
-    public static int EstimateSize(ReadOnlySpan<LogEntry> entries) => Clamp(1 + (2 * Varint.MaxSize) + EstimateBodies(entries));
 
     /// <summary>Rejects entries that do not follow this index, or that decoding would not restore.</summary>
     internal static void CheckFollowers(ReadOnlySpan<LogEntry> entries, long previousIndex)
@@ -152,9 +135,6 @@ internal static class EntryCodec
 /// <summary>Term and vote as bytes.</summary>
 internal static class HardStateCodec
 {
-    /// <summary>Most bytes of an encoded hard state.</summary>
-    public const int MaxSize = 1 + (2 * Varint.MaxSize);
-
     /// <summary>Writes term and vote.</summary>
     /// <exception cref="ArgumentException">The term is negative. Nothing was written.</exception>
     public static void Encode(HardState state, IBufferWriter<byte> output)
@@ -167,15 +147,9 @@ internal static class HardStateCodec
         Codec.Encode(state, Write, output);
     }
 
-    /// <summary>Reads what <see cref="Encode"/> wrote.</summary>
-    public static HardState Decode(ReadOnlyMemory<byte> input) => Codec.Decode(input, Read);
-
     private static void Write(ref CodecWriter writer, HardState state)
     {
         writer.Unsigned(state.Term);
         writer.Node(state.VotedFor);
     }
-
-    private static HardState Read(ref CodecReader reader) =>
-        new(reader.Unsigned("the latest term"), reader.Node("the node that got the vote"));
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Consensus;
 
@@ -291,10 +290,7 @@ internal static class MessageBatch
         Codec.Encode(messages, Write, output);
     }
 
-    /// <inheritdoc cref="Encode(ReadOnlySpan{Message}, IBufferWriter{byte})"/>
-    public static void Encode(List<Message> messages, IBufferWriter<byte> output) => Encode(CollectionsMarshal.AsSpan(messages), output);
-
-    /// <summary>Reads what <see cref="Encode(ReadOnlySpan{Message}, IBufferWriter{byte})"/> wrote.</summary>
+    /// <summary>Reads what <see cref="Encode"/> wrote.</summary>
     public static Message[] Decode(ReadOnlyMemory<byte> input) => Codec.Decode(input, Read);
 
     /// <summary>A size in bytes that the encoded batch does not exceed.</summary>

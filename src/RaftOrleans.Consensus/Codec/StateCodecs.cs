@@ -131,13 +131,6 @@ internal static class SnapshotCodec
         return (Snapshot.Of(last, membership, membershipIndex, new SnapshotBytes()), reader.Offset);
     }
 
-    /// <summary>A size in bytes that the encoded snapshot does not exceed.</summary>
-    public static int EstimateSize(Snapshot snapshot)
-    {
-        ArgumentNullException.ThrowIfNull(snapshot);
-        return EntryCodec.Clamp(1 + (6L * Varint.MaxSize) + MembershipCodec.EstimateSize(snapshot.Membership) + snapshot.Length);
-    }
-
     private static void Check(Snapshot snapshot)
     {
         ArgumentNullException.ThrowIfNull(snapshot);

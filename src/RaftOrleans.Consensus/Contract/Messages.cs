@@ -186,9 +186,6 @@ internal sealed class InstallSnapshotReply(
     /// <summary>How many bytes the follower has, from the beginning. The next piece starts there.</summary>
     public long ReceivedBytes { get; } = received;
 
-    /// <summary><see cref="ReceivedBytes"/>, or <see cref="int.MaxValue"/> if there are more.</summary>
-    public int Received => (int)Math.Min(ReceivedBytes, int.MaxValue);
-
     /// <summary>Whether the follower's disk holds everything that the snapshot covers.</summary>
     public bool IsInstalled { get; } = isInstalled;
 

@@ -66,9 +66,6 @@ internal static class FaultCatalog
         new(WildClocks, "wild-clocks", BeyondModel, "clocks drift further apart than leases allow for", "lease reads may be stale"),
     ];
 
-    /// <summary>The description of one kind.</summary>
-    public static FaultDescription Of(FaultKinds kind) => All.First(fault => fault.Kind == kind);
-
     /// <summary>Finds a kind by its word, or null.</summary>
     public static FaultDescription? Find(string name) => All.FirstOrDefault(fault => fault.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 

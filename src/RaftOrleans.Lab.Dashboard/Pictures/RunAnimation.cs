@@ -42,9 +42,7 @@ internal sealed class RunAnimation
     }
 
     /// <returns>The text of the file.</returns>
-    public static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes) => Draw(window, nodes, default);
-
-    internal static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes, NodeNames names) =>
+    public static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes, NodeNames names) =>
         new RunAnimation(window, nodes) { Names = names }.Draw();
 
     private NodeNames Names { get; init; }

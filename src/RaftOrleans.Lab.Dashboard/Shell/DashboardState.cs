@@ -131,8 +131,6 @@ public sealed class DashboardState : IDisposable
         }
     }
 
-    public void Show(string view) => Go([new(ViewParameter, view)], isNewPage: true);
-
     public void ShowGroup(string group) =>
         Go([new(GroupParameter, group), .. Selection.Nothing.ToParameters()], isNewPage: true);
 

@@ -68,8 +68,6 @@ internal static class ClusterTexts
     /// <summary>In a split network it describes both sides, because a leader on the smaller one decides nothing.</summary>
     public static string Hint(GroupSample sample, bool isSlow) => Hint(sample, isSlow, isInviting: true);
 
-    public static string Hint(GroupStatus status, bool isSlow) => Hint(status, isSlow, isInviting: true);
-
     /// <param name="isInviting">Whether the hint may propose to crash the leader.</param>
     internal static string Hint(GroupSample sample, bool isSlow, bool isInviting)
     {
@@ -88,7 +86,7 @@ internal static class ClusterTexts
         return $"The network is split. {most}{few}";
     }
 
-    private static string Hint(GroupStatus status, bool isSlow, bool isInviting)
+    internal static string Hint(GroupStatus status, bool isSlow, bool isInviting)
     {
         if (!status.Leader.IsNone)
         {

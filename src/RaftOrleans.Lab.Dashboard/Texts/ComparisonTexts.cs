@@ -60,16 +60,4 @@ internal static class ComparisonTexts
         comparison.DiffersAt is not { } time ? $"Both runs are the same for all {comparison.SameSteps:#,0} steps."
         : comparison.SameSteps == 0 ? "The runs differ from the beginning."
         : $"Both runs are the same up to {Words.Seconds(time)}.";
-
-    /// <summary>Explains the first difference.</summary>
-    public static string Explain(RunComparison comparison)
-    {
-        return comparison.DiffersAt is null
-            ? Parting(comparison)
-            : $"{Parting(comparison)} Then {Next(comparison.Left, "in the left run")} {Words.Sentence(Next(comparison.Right, "in the right one"))}";
-
-        string Next(ComparedRun run, string where) => run.Lines.Skip(comparison.SameLines).FirstOrDefault() is { } line
-            ? $"{where}, at {Words.Seconds(line.Time)}: {line.Words}"
-            : $"{where} nothing more happens.";
-    }
 }

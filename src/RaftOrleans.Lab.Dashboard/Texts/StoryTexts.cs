@@ -22,6 +22,4 @@ internal static class StoryTexts
         first == last ? $"Entry {last} is committed" : $"Entries {first} to {last} are committed, the last of them";
 
     public static string Taken(NodeId leader, long index) => $"{leader} has appended entry {index}, which is not committed yet";
-
-    public static string Describe(LabEvent line, Membership members) => StorySentences.Of(line, members);
 }

@@ -5,8 +5,6 @@ internal sealed record Course(string Name, string Title, IReadOnlyList<CourseTes
 {
     public static IReadOnlyList<Course> All { get; } = [CourseCatalog.Raft];
 
-    public static Course? Find(string name) => All.FirstOrDefault(course => course.Name == name);
-
     /// <summary>The tests of a part of the course (<c>3B</c>), or the one of a name; none where nothing is called so.</summary>
     public IReadOnlyList<CourseTest> Select(string partOrName) =>
     [

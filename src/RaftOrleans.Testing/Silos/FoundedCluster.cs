@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
 
@@ -13,9 +12,6 @@ namespace RaftOrleans.Testing;
 /// <param name="settings">The configuration of all silos.</param>
 internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (string Key, string Value)[] settings) : IAsyncDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
-
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("raft-cluster-");
     private readonly ConcurrentDictionary<int, int[]> _ports = new();
     private readonly ConcurrentDictionary<int, SiloProcess> _processes = new();
@@ -43,13 +39,8 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     public string Members => string.Join(',', Enumerable.Range(0, founders).Select(SelfOf));
 
-    /// <summary>The warnings and errors of all silos, each with its level in front.</summary>
-    public IEnumerable<string> Logged => Log.Warnings;
-
     /// <summary>The first silo that runs.</summary>
     public IHost Any => this[Running.FirstOrDefault()];
-
-    public IRaftCluster Cluster => Any.Services.GetRequiredService<IRaftCluster>();
 
     public IHost this[int silo] => ProcessOf(silo) is { IsRunning: true } process
         ? process.Host
@@ -66,14 +57,6 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public int PortOf(int silo) => PortsOf(silo)[1];
 
     public int GatewayOf(int silo) => PortsOf(silo)[2];
-
-    public Task StartAsync(params int[] silos) => Task.WhenAll(silos.Select(silo => StartAsync(silo, [])));
-
-    /// <param name="own">Settings for this start alone.</param>
-    public Task StartAsync(int silo, (string Key, string Value)[] own) => LimitAsync(silo, LaunchAsync(silo, own));
-
-    /// <summary>Starts a host that the test has built. No cut affects the connections that it opens.</summary>
-    public Task StartAsync(int silo, IHost host) => LimitAsync(silo, LaunchAsync(silo, new SiloProcess(), () => host));
 
     /// <summary>Starts a silo without a time limit.</summary>
     public Task LaunchAsync(int silo, params (string Key, string Value)[] own)
@@ -112,28 +95,6 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         + GroupReport.Section("Cuts", Network.Cuts.Select(static cut => $"{NameOf(cut.From)} to {NameOf(cut.To)}"))
         + Log;
 
-    public async Task<HealthReportEntry> HealthAsync(int silo, string check) =>
-        (await this[silo].Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(registration => registration.Name == check)).Entries[check];
-
-    /// <summary>Waits until a health check has a status and says something.</summary>
-    public Task UntilHealthAsync(int silo, string check, HealthStatus status, string text = "") => UntilAsync(
-        () => HealthAsync(silo, check),
-        health => health.Status == status && health.Description!.Contains(text, StringComparison.Ordinal),
-        health => $"'{check}' of {NameOf(silo)} is {status} {text}; it is {health.Status}: {health.Description}");
-
-    /// <summary>Waits until the running silos have found the groups that they register.</summary>
-    public Task UntilGroupsExistAsync() => Task.WhenAll(
-        from host in Running.Select(silo => this[silo])
-        from specification in host.Services.GetServices<GroupSpecification>()
-        select host.Services.GetRequiredService<StartStages>().WhenCreated(specification.Name)).WaitAsync(Timeout, RunningClock.OfProcess);
-
-    public Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what) => UntilAsync(
-        () => Cluster.GetReportAsync(), condition, report => $"{what}: {report.Summary}; {string.Join("; ", report.Silos)}; {string.Join("; ", report.Repairs)}");
-
-    public Task UntilAsync(Func<Task<bool>> condition, string what) => UntilAsync(condition, static holds => holds, _ => what);
-
-    public Task UntilAsync(Func<bool> condition, string what) => UntilAsync(() => Task.FromResult(condition()), what);
-
     public async ValueTask DisposeAsync()
     {
         lock (_lock)
@@ -158,11 +119,8 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     /// <summary>The ports of a silo's seat, of the silo itself, and of its gateway.</summary>
     protected int[] PortsOf(int silo) => _ports.GetOrAdd(silo, _ => takePorts(3));
 
-    private Task LimitAsync(int silo, Task start) => Wait.RunAsync(
-        Timeout, RunningClock.OfProcess, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
-
     /// <remarks>A start that has timed out may still be building its silo when the cluster is disposed.</remarks>
-    private Task LaunchAsync(int silo, SiloProcess process, Func<IHost> build)
+    public Task LaunchAsync(int silo, SiloProcess process, Func<IHost> build)
     {
         lock (_lock)
         {
@@ -197,22 +155,5 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         IHost host = builder.Build();
         OnBuilt(host, process);
         return host;
-    }
-
-    private async Task<T> UntilAsync<T>(Func<Task<T>> look, Func<T, bool> condition, Func<T, string> what)
-    {
-        using CancellationTokenSource late = new(Timeout, RunningClock.OfProcess);
-        T seen;
-        while (!condition(seen = await look()))
-        {
-            if (late.IsCancellationRequested)
-            {
-                throw new TimeoutException($"The cluster waited {Timeout.TotalSeconds} s until {what(seen)}\n{Describe()}");
-            }
-
-            await Task.Delay(PollInterval);
-        }
-
-        return seen;
     }
 }

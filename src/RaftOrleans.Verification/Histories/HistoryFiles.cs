@@ -52,14 +52,6 @@ internal static class HistoryReader
         }
     }
 
-    /// <summary>Reads a history from a text.</summary>
-    /// <exception cref="HistoryFormatException">The text is malformed; the message names the first place.</exception>
-    public static OperationHistory Parse(string text)
-    {
-        using var stream = new MemoryStream(Encoding.UTF8.GetBytes(text), writable: false);
-        return Read(stream);
-    }
-
     private static OperationHistory ReadEvents(ReadWindow window, long linesSkipped)
     {
         while (!window.IsAtEnd)

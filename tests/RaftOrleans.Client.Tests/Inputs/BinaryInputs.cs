@@ -16,7 +16,6 @@ internal sealed class CodecInputs : InputReader
         static bytes => MessageCodec.Decode(bytes),
         static bytes => string.Join<Message>(' ', MessageBatch.Decode(bytes)),
         static bytes => string.Join(' ', EntryCodec.DecodeRun(bytes).Select(entry => LogLines.Of(entry, new KeyValueStore(), true))),
-        static bytes => HardStateCodec.Decode(bytes),
         static bytes => MembershipCodec.Decode(bytes),
         static bytes => SnapshotCodec.Decode(bytes),
         static bytes => SessionCommand.Decode(bytes),

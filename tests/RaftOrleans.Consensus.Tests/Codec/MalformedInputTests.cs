@@ -141,12 +141,12 @@ public class MalformedInputTests
         HardState hardState = new(300, NodeId.Of(2));
         cases.Add("message", cases[nameof(AppendEntries)]);
         cases.Add("batch", (MessageBatchTests.Encode([.. Samples.All]), MessageBatch.Decode));
-        cases.Add("entry", (StateCodecTests.Encode(entries[1]), EntryCodec.Decode));
+        cases.Add("entry", (StateCodecTests.EncodeRun([entries[1]]), EntryCodec.DecodeRun));
         cases.Add("run", (StateCodecTests.EncodeRun(entries), EntryCodec.DecodeRun));
         cases.Add("membership", (MembershipCodec.Encode(Samples.InstallSnapshot.Membership).ToArray(), MembershipCodec.Decode));
         cases.Add("snapshot", (SnapshotCodecTests.Encode(SnapshotCodecTests.Sample), SnapshotCodec.Decode));
         cases.Add("session options", (SessionOptions.Default.Encode().ToArray(), static input => SessionOptions.Decode(input)));
-        cases.Add("hard state", (StateCodecTests.Encode(hardState), static input => HardStateCodec.Decode(input)));
+        cases.Add("hard state", (StateCodecTests.Encode(hardState), static input => StateCodecTests.DecodeHardState(input)));
         return cases;
     }
 }

@@ -17,14 +17,6 @@ public class MessageBatchTests
         }).Check(Quiet.Config);
 
     [Fact]
-    public void A_list_is_encoded_like_an_array()
-    {
-        ArrayBufferWriter<byte> output = new();
-        MessageBatch.Encode(Samples.All.ToList(), output);
-        Assert.Equal(Encode([.. Samples.All]), output.WrittenSpan.ToArray());
-    }
-
-    [Fact]
     public void An_empty_batch_is_valid() => Assert.Empty(MessageBatch.Decode(Encode([])));
 
     [Fact]

@@ -15,7 +15,6 @@ public class SnapshotCodecTests
     {
         byte[] bytes = Encode(snapshot);
         Assert.Equal(Fields.Of(snapshot), Fields.Of(SnapshotCodec.Decode(bytes)));
-        Assert.InRange(bytes.Length, 1, SnapshotCodec.EstimateSize(snapshot));
     }, tests: 500);
 
     [Fact]

@@ -12,16 +12,14 @@ public class StateCodecTests
         {
             byte[] bytes = EncodeRun(entries);
             Assert.Equal(Fields.Of(entries), Fields.Of(EntryCodec.DecodeRun(bytes)));
-            Assert.InRange(bytes.Length, 1, EntryCodec.EstimateSize(entries));
         }).Check(Quiet.Config);
 
     [Fact]
     public void A_single_entry_survives_a_round_trip() =>
         Prop.ForAll(CodecGenerators.Run.Where(static entries => entries.Length > 0).ToArbitrary(), static entries =>
         {
-            byte[] bytes = Encode(entries[0]);
-            Assert.Equal(Fields.Of(entries[0]), Fields.Of(EntryCodec.Decode(bytes)));
-            Assert.InRange(bytes.Length, 1, EntryCodec.EstimateSize(entries[0]));
+            byte[] bytes = EncodeRun([entries[0]]);
+            Assert.Equal(Fields.Of(entries[0]), Fields.Of(Assert.Single(EntryCodec.DecodeRun(bytes))));
         }).Check(Quiet.Config);
 
     [Fact]
@@ -29,17 +27,8 @@ public class StateCodecTests
         Prop.ForAll(CodecGenerators.HardState.ToArbitrary(), static state =>
         {
             byte[] bytes = Encode(state);
-            Assert.Equal(state, HardStateCodec.Decode(bytes));
-            Assert.InRange(bytes.Length, 1, HardStateCodec.MaxSize);
+            Assert.Equal(state, DecodeHardState(bytes));
         }).Check(Quiet.Config);
-
-    [Fact]
-    public void A_run_is_not_decoded_as_a_single_entry()
-    {
-        byte[] two = EncodeRun(Samples.AppendEntries.Entries.ToArray());
-        Assert.Contains("one entry, not 2", Assert.Throws<CodecException>(() => EntryCodec.Decode(two)).Message, StringComparison.Ordinal);
-        Assert.Throws<CodecException>(() => EntryCodec.Decode(EncodeRun([])));
-    }
 
     [Fact]
     public void A_gap_in_a_log_is_rejected()
@@ -67,11 +56,13 @@ public class StateCodecTests
         Assert.Contains("leaves room for 2", error.Message, StringComparison.Ordinal);
     }
 
-    internal static byte[] Encode(LogEntry entry) => Written(output => EntryCodec.Encode(entry, output));
-
     internal static byte[] EncodeRun(LogEntry[] entries) => Written(output => EntryCodec.EncodeRun(entries, output));
 
     internal static byte[] Encode(HardState state) => Written(output => HardStateCodec.Encode(state, output));
+
+    /// <summary>The product only measures the encoded hard state, so it has no decoder.</summary>
+    internal static HardState DecodeHardState(ReadOnlyMemory<byte> input) => Consensus.Codec.Decode(
+        input, static (ref reader) => new HardState(reader.Unsigned("the latest term"), reader.Node("the node that got the vote")));
 
     private static byte[] Written(Action<IBufferWriter<byte>> encode)
     {

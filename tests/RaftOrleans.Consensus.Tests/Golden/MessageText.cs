@@ -79,7 +79,7 @@ internal sealed class MessageText
         InstallSnapshot piece =>
             $" to {piece.Last} bytes {piece.Offset}-{piece.Offset + piece.Data.Length} of {piece.TotalBytes}{Round(piece.Round)}",
         InstallSnapshotReply reply =>
-            $" to {reply.Last} {(reply.IsInstalled ? "installed" : $"received {reply.Received}")}{Round(reply.Round)}",
+            $" to {reply.Last} {(reply.IsInstalled ? "installed" : $"received {reply.ReceivedBytes}")}{Round(reply.Round)}",
         ReadIndexRequest request => $" {Request(request.From, request.Request)}{(request.MayUseLease ? " lease" : "")}",
         ReadIndexReply reply => $" {Request(reply.To, reply.Request)} {(reply.IsGranted ? $"index {reply.ReadIndex}" : "refused")}",
         _ => "",

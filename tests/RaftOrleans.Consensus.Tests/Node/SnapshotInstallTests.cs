@@ -232,5 +232,6 @@ public class SnapshotInstallTests
     private static InstallSnapshotReply? Receive(NodeUnderTest node, int offset, int length) =>
         node.Receive(Pieces.Piece(N2, N1, 3, Sample, offset, length, round: 7)).OfType<InstallSnapshotReply>().SingleOrDefault();
 
-    private static (bool IsInstalled, int Received) Short(InstallSnapshotReply? reply) => (reply!.IsInstalled, reply.Received);
+    private static (bool IsInstalled, long Received) Short(InstallSnapshotReply? reply) =>
+        (reply!.IsInstalled, reply.ReceivedBytes);
 }

@@ -27,7 +27,8 @@ public sealed class IntroTests
         RunRecording run = SavedRun();
         StepHistory history = new();
         run.Trace(GroupSpecification.DefaultName, history.Take);
-        return RunAnimation.Draw(history.Show(TimeSpan.Zero, run.Time), [.. Enumerable.Range(1, StartWorld.Group.Nodes).Select(NodeId.Of)]);
+        NodeId[] nodes = [.. Enumerable.Range(1, StartWorld.Group.Nodes).Select(NodeId.Of)];
+        return RunAnimation.Draw(history.Show(TimeSpan.Zero, run.Time), nodes, names: default);
     }
 
     private static RunRecording SavedRun()

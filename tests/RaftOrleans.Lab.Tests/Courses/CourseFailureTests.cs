@@ -1,12 +1,13 @@
 using System.Text.RegularExpressions;
 using RaftOrleans.Simulation;
+using RaftOrleans.Simulation.Tests;
 
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>What a failed course test tells must be true, and must show what it names.</summary>
 public sealed class CourseFailureTests
 {
-    private static readonly Course Course = Course.Find("mit-6.5840")!;
+    private static readonly Course Course = Course.All.Single(static course => course.Name == "mit-6.5840");
 
     [Fact]
     public void The_picture_shows_the_entries_that_the_failure_names()

@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab.Tests;
 
 public sealed class CourseTests
 {
-    private static readonly Course Course = Course.Find("mit-6.5840")!;
+    private static readonly Course Course = Course.All.Single(static course => course.Name == "mit-6.5840");
 
     [Fact]
     public void The_course_has_its_28_tests_by_their_names()

@@ -5,8 +5,8 @@ namespace RaftOrleans.Lab.Tests;
 [Tier(Tier.Gate)]
 public sealed class ElectionFigureTests
 {
-    private static readonly Figure Lan = FigureCatalog.Find("election-lan")!;
-    private static readonly Figure Wan = FigureCatalog.Find("election-wan")!;
+    private static readonly Figure Lan = KnownFigures.Named("election-lan");
+    private static readonly Figure Wan = KnownFigures.Named("election-wan");
 
     [Theory]
     [InlineData("150-155")]
@@ -81,7 +81,7 @@ public sealed class ElectionFigureTests
     [InlineData("sweep-followers")]
     public void The_last_row_of_a_sweep_is_slower_than_the_first_and_every_value_has_an_interval(string name)
     {
-        Figure sweep = FigureCatalog.Find(name)!;
+        Figure sweep = KnownFigures.Named(name);
         Figure ends = sweep with { Rows = [sweep.Rows[0], sweep.Rows[Math.Min(4, sweep.Rows.Count - 1)]] };
 
         FigureResult result = FigureRun.Make(ends, new FigureOptions { Trials = 300 });
@@ -94,7 +94,7 @@ public sealed class ElectionFigureTests
     [Fact]
     public void With_wrong_clocks_the_fastest_stands_earlier_than_any_right_one_could()
     {
-        Figure sweep = FigureCatalog.Find("sweep-clocks")!;
+        Figure sweep = KnownFigures.Named("sweep-clocks");
 
         FigureResult result = FigureRun.Make(sweep with { Rows = [sweep.Rows[0], sweep.Rows[^1]] }, new FigureOptions { Trials = 1_000 });
 

@@ -24,7 +24,7 @@ public sealed class FigureReportTests
     [Fact]
     public void A_value_outside_its_tolerance_is_told()
     {
-        Figure lan = FigureCatalog.Find("election-lan")!;
+        Figure lan = KnownFigures.Named("election-lan");
         FigureRow row = lan.Rows[5] with { Published = [new PublishedValue(Statistic.P50, 300)] };
 
         FigureResult result = FigureRun.Make(lan with { Rows = [row] }, new FigureOptions { Trials = 200 });
@@ -56,7 +56,7 @@ public sealed class FigureReportTests
 
     private static FigureResult Make(string name, int trials = 20)
     {
-        Figure figure = FigureCatalog.Find(name)!;
+        Figure figure = KnownFigures.Named(name);
 
         // The first row of the paper takes hundreds of elections a trial.
         IReadOnlyList<FigureRow> rows = name == "election-lan" ? [figure.Rows[0] with { Trial = figure.Rows[1].Trial }, .. figure.Rows.Skip(1)] : figure.Rows;

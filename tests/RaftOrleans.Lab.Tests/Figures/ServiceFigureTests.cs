@@ -44,7 +44,7 @@ public sealed class ServiceFigureTests
 
     private static FigureRowResult[] Make(string name, int trials, params int[] rows)
     {
-        Figure figure = FigureCatalog.Find(name)!;
+        Figure figure = KnownFigures.Named(name);
         return [.. FigureRun.Make(figure with { Rows = [.. rows.Select(row => figure.Rows[row])] }, new FigureOptions { Trials = trials }).Rows];
     }
 }

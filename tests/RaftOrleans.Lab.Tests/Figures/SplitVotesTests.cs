@@ -32,7 +32,7 @@ public sealed class SplitVotesTests
     [Tier(Tier.Gate)]
     public void Measured_with_real_nodes_the_closed_forms_hold()
     {
-        Figure figure = FigureCatalog.Find("split-votes")!;
+        Figure figure = KnownFigures.Named("split-votes");
 
         FigureResult result = FigureRun.Make(figure, new FigureOptions { Trials = 600 });
 
@@ -45,7 +45,7 @@ public sealed class SplitVotesTests
     [Fact]
     public void Published_values_are_the_closed_form_rounded()
     {
-        Figure figure = FigureCatalog.Find("split-votes")!;
+        Figure figure = KnownFigures.Named("split-votes");
         FigureRow[] published = [.. figure.Rows.Where(row => row.Published.Count > 0)];
         Assert.Equal(3, published.Length);
         Assert.All(published, row => Assert.InRange(

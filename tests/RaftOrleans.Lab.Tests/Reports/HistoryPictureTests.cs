@@ -1,11 +1,12 @@
 using System.Xml.Linq;
 using RaftOrleans.Verification;
+using RaftOrleans.Verification.Tests;
 
 namespace RaftOrleans.Lab.Tests.Reports;
 
 public sealed class HistoryPictureTests
 {
-    private static readonly OperationHistory Stale = HistoryReader.Parse(
+    private static readonly OperationHistory Stale = HistoryText.Parse(
         """
         {"client":1,"f":"write","key":"x","value":1,"call":0,"ret":10,"type":"ok"}
         {"client":1,"f":"write","key":"x","value":2,"call":20,"ret":30,"type":"ok"}
@@ -41,7 +42,7 @@ public sealed class HistoryPictureTests
     [Fact]
     public void Linearization_points_lie_within_their_operations()
     {
-        OperationHistory history = HistoryReader.Parse(
+        OperationHistory history = HistoryText.Parse(
             """
             {"client":1,"f":"write","key":"x","value":1,"call":0,"ret":100,"type":"ok"}
             {"client":2,"f":"read","key":"x","call":10,"ret":20,"type":"ok","out":null}

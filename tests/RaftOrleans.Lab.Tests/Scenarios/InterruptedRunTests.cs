@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab.Tests;
 public sealed class InterruptedRunTests
 {
     private static readonly Scenario Returning = ScenarioLibrary.Shipped.Load("returning-follower-prevote");
-    private static readonly Scenario Off = Returning.Off!.TakeFrom(Returning);
+    private static readonly Scenario Off = ScenarioChanges.Apply(Returning, isOff: true, []);
     private static readonly ScenarioResult Failed = ScenarioRunner.RunSimulated(Off) with { World = "orleans" };
     private static readonly Interruption Early = new(TimeSpan.Zero, TimeSpan.FromMilliseconds(900));
 

@@ -39,7 +39,7 @@ public sealed class PreparedTextTests
             "off" => ScenarioChanges.Apply(file, isOff: true, []),
             "set" => ScenarioChanges.Apply(file, isOff: false, ScenarioChanges.Read(file, ["nodes=4"])),
             "break" => ScenarioFile.WithBrokenRule(file, "10"),
-            _ => file.Off!.TakeFrom(file),
+            _ => ScenarioChanges.Apply(file, isOff: true, []),
         };
 
         Assert.Equal($"This run differs from its file: {change}.", changed.Introduction);

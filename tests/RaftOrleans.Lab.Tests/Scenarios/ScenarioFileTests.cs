@@ -255,7 +255,7 @@ public sealed class ScenarioFileTests
     {
         Scenario scenario = ScenarioTexts.Read("- wait: 1ms");
 
-        Assert.NotEqual(Usual, ScenarioFile.WithOption(scenario, key, value).Group.Options);
+        Assert.NotEqual(Usual, scenario.WithOption(key, value).Group.Options);
         Assert.Equal(Usual, scenario.Group.Options);
     }
 
@@ -266,7 +266,7 @@ public sealed class ScenarioFileTests
     [InlineData("heartbeatInterval", "10s", "HeartbeatInterval is 10000 ms; it must be at least 0.1 ms and less than ElectionTimeoutMin")]
     public void A_wrong_option_from_outside_is_refused(string key, string value, string message)
     {
-        LabException failure = Assert.Throws<LabException>(() => ScenarioFile.WithOption(ScenarioTexts.Read("- wait: 1ms"), key, value));
+        LabException failure = Assert.Throws<LabException>(() => ScenarioTexts.Read("- wait: 1ms").WithOption(key, value));
 
         Assert.Equal(LabFailure.Invalid, failure.Reason);
         Assert.StartsWith(message, failure.Message, StringComparison.Ordinal);

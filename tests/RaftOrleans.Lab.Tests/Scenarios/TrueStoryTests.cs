@@ -39,7 +39,7 @@ public sealed class TrueStoryTests
     public void Without_its_safeguard_it_shows_no_prepared_text_and_tells_its_failure(string name)
     {
         Scenario file = ScenarioLibrary.Shipped.Load(name);
-        Scenario scenario = file.Off is null ? ScenarioFile.WithOption(file, "snapshotChunkBytes", "4096") : file.Off.TakeFrom(file);
+        Scenario scenario = file.Off is null ? file.WithOption("snapshotChunkBytes", "4096") : ScenarioChanges.Apply(file, isOff: true, []);
         foreach (long seed in Enumerable.Range(0, file.Off is null ? 1 : Seeds).Select(later => file.Seed + later))
         {
             ScenarioResult run = ScenarioRunner.RunSimulated(scenario, new() { Seed = seed, Narrate = static _ => { } });

@@ -44,7 +44,7 @@ public sealed class FaultModelTests
     {
         SearchResult result = SearchRun.Execute(SearchPlan.Draw(seed).WithFaults(kind));
         Assert.Equal(property, result.Violations[0].Property);
-        Assert.Equal([FaultCatalog.Of(kind).Name], result.BeyondModel);
+        Assert.Equal([FaultCatalog.All.Single(fault => fault.Kind == kind).Name], result.BeyondModel);
         SearchResult within = SearchRun.Execute(SearchPlan.Draw(seed).WithFaults(FaultKinds.Crashes));
         Assert.Empty(within.Violations);
         Assert.Empty(within.BeyondModel);

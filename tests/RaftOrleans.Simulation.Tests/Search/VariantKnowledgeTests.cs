@@ -116,7 +116,7 @@ public sealed class VariantKnowledgeTests
         ArrayBufferWriter<byte> bytes = new();
         List<Message> sent = [new TimeoutNow(N1, N2, 1) { Note = new CopyNote { OfVariant = note } }];
 
-        MessageBatch.Encode(sent, bytes);
+        MessageBatch.Encode([.. sent], bytes);
 
         Assert.Equal(note, Assert.Single(MessageBatch.Decode(bytes.WrittenMemory)).Note!.OfVariant);
     }

@@ -49,7 +49,7 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
     {
         Scenario[] exact = [.. ScenarioLibrary.Shipped.LoadAll().Where(static one => one is { SaysExact: true, Off: not null })];
         Assert.Equal(10, exact.Length);
-        foreach (Scenario off in exact.Select(static one => one.Off!.TakeFrom(one)))
+        foreach (Scenario off in exact.Select(static one => ScenarioChanges.Apply(one, isOff: true, [])))
         {
             ScenarioResult result = await new LiveScenario(silo.Lab, off, new ScenarioRunOptions()).RunAsync(CancellationToken.None);
 

@@ -66,7 +66,7 @@ public sealed class EventHistoryTests
     public void All_notations_give_the_same_history(string text)
     {
         using MemoryStream utf16 = new([.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(text)]);
-        foreach (OperationHistory history in (OperationHistory[])[HistoryReader.Parse(text), HistoryReader.Read(utf16)])
+        foreach (OperationHistory history in (OperationHistory[])[HistoryText.Parse(text), HistoryReader.Read(utf16)])
         {
             Assert.Equal(
                 [(OperationFunction.Write, null, "1", null), (OperationFunction.Cas, "1", "2", null), (OperationFunction.Read, null, null, "2")],
@@ -77,7 +77,7 @@ public sealed class EventHistoryTests
 
     [Fact]
     public void A_comment_that_looks_like_a_log_line_is_still_a_comment() =>
-        Assert.Equal(3, HistoryReader.Parse($"{Stale}\n; 7 :invoke :read nil\n").Operations.Count);
+        Assert.Equal(3, HistoryText.Parse($"{Stale}\n; 7 :invoke :read nil\n").Operations.Count);
 
     [Fact]
     public void A_stale_read_is_found() => Assert.Equal(LinearizabilityVerdict.NotLinearizable, Judge(Stale));
@@ -96,7 +96,7 @@ public sealed class EventHistoryTests
     [Fact]
     public void Pairs_contain_keys_and_their_values()
     {
-        OperationHistory history = HistoryReader.Parse("""
+        OperationHistory history = HistoryText.Parse("""
             {:process 0, :type :invoke, :f :write, :value [7 [1 2]]}
             {:process 0, :type :ok, :f :write, :value [7 [1 2]]}
             {:process 1, :type :invoke, :f :read, :value ["7" nil]}
@@ -147,7 +147,7 @@ public sealed class EventHistoryTests
     [InlineData("[{:process 0, :type :invoke, :f :read, :value nil}", "the list of events is not closed")]
     [InlineData("{:process 0, :f :read}", "field 'type' is missing")]
     public void An_unsupported_history_is_rejected_with_its_line(string text, string problem) =>
-        Assert.Contains(problem, Assert.Throws<HistoryFormatException>(() => HistoryReader.Parse(text)).Message, StringComparison.Ordinal);
+        Assert.Contains(problem, Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text)).Message, StringComparison.Ordinal);
 
     [Fact]
     public void An_ambiguous_text_is_rejected()
@@ -156,8 +156,8 @@ public sealed class EventHistoryTests
             $"{{:process {i}, :type :invoke, :f :{item.Item1}, :key 1, :value \"{item.Item2}\"}}"))
             + "\n{:process 9, :type :invoke, :f :get, :key 1}\n{:process 9, :type :ok, :f :get, :key 1, :value \"ab\"}";
 
-        Assert.Contains("in more than one way", Assert.Throws<HistoryFormatException>(() => HistoryReader.Parse(text)).Message, StringComparison.Ordinal);
+        Assert.Contains("in more than one way", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text)).Message, StringComparison.Ordinal);
     }
 
-    private static LinearizabilityVerdict Judge(string text) => LinearizabilityChecker.Check(HistoryReader.Parse(text)).Verdict;
+    private static LinearizabilityVerdict Judge(string text) => LinearizabilityChecker.Check(HistoryText.Parse(text)).Verdict;
 }

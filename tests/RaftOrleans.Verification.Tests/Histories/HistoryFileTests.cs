@@ -9,7 +9,7 @@ public class HistoryFileTests
     [Fact]
     public void All_functions_and_outcomes_are_parsed()
     {
-        OperationHistory history = HistoryReader.Parse("""
+        OperationHistory history = HistoryText.Parse("""
             {"client":0,"f":"write","key":"x","value":{"a":1.0},"call":10,"ret":14,"type":"ok","out":null}
             {"client":1,"f":"read","key":"x","call":15,"ret":16,"type":"ok","out":{"a":1}}
             {"client":2,"f":"cas","key":"x","from":1,"value":2,"call":17,"ret":18,"type":"ok","out":false}
@@ -38,7 +38,7 @@ public class HistoryFileTests
     [InlineData("[]")]
     [InlineData(" [\n] \n")]
     [InlineData("\ufeff[]")]
-    public void An_empty_file_is_an_empty_history(string text) => Assert.Empty(HistoryReader.Parse(text).Operations);
+    public void An_empty_file_is_an_empty_history(string text) => Assert.Empty(HistoryText.Parse(text).Operations);
 
     [Fact]
     public void The_layout_does_not_matter()
@@ -52,19 +52,19 @@ public class HistoryFileTests
         ];
         foreach (string text in (string[])[$"{a}\r{b}\r", $"// by hand\n{a}\n{b}", $"[{a},{b},]", $"{a}\n{b}", $"\ufeff\n{a}\r\n\r\n  {b}  \n", $"[{a},{b}]", $"\ufeff \n[\n  {a}\n  ,{b}\n]\n"])
         {
-            Assert.Equal(expected, HistoryReader.Parse(text).Operations);
+            Assert.Equal(expected, HistoryText.Parse(text).Operations);
         }
     }
 
     [Fact]
     public void A_missing_type_is_info_if_there_was_no_answer() => Assert.Equal(
         [HistoryBuilder.Write(0, 1, 0, "1").Unknown()],
-        HistoryReader.Parse("""{"client":0,"f":"write","key":"x","value":1,"call":1}""").Operations);
+        HistoryText.Parse("""{"client":0,"f":"write","key":"x","value":1,"call":1}""").Operations);
 
     [Fact]
     public void The_field_found_distinguishes_JSON_null_from_a_missing_key()
     {
-        OperationHistory history = HistoryReader.Parse("""
+        OperationHistory history = HistoryText.Parse("""
             [{"client":0,"f":"read","key":"x","call":1,"ret":2,"type":"ok","out":null,"found":true},
              {"client":0,"f":"read","key":"x","call":3,"ret":4,"type":"ok","out":null,"found":false},
              {"client":0,"f":"read","key":"x","call":5,"ret":6,"type":"ok","out":null}]
@@ -110,7 +110,7 @@ public class HistoryFileTests
     [InlineData("""{"client":0,"f":"read","key":"x","call":1,"ret":2,"type":"ok","out":"\ud800"}""", "out", "is not valid JSON")]
     public void An_invalid_operation_is_reported(string text, string? field, string problem)
     {
-        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryReader.Parse(text));
+        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text));
         Assert.Equal(HistoryFormat.Ndjson, exception.Format);
         Assert.Equal(1, exception.Number);
         Assert.Equal(field, exception.Field);
@@ -129,7 +129,7 @@ public class HistoryFileTests
         string text = layout
             .Replace("{0}", """{"client":0,"f":"delete","key":"x","call":1}""", StringComparison.Ordinal)
             .Replace("{1}", """{"client":0,"f":"delete","key":"x","call":null}""", StringComparison.Ordinal);
-        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryReader.Parse(text));
+        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text));
         Assert.Equal((format, (long)number, "call"), (exception.Format, exception.Number, exception.Field));
         string place = format == HistoryFormat.JsonArray ? "element" : "line";
         Assert.StartsWith($"{place} {number}: field 'call' is null; expected", exception.Message, StringComparison.Ordinal);
@@ -145,7 +145,7 @@ public class HistoryFileTests
     [InlineData("[] []", "element 1: is not valid JSON")]
     public void A_malformed_array_is_reported(string text, string problem)
     {
-        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryReader.Parse(text));
+        HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text));
         Assert.StartsWith(problem, exception.Message, StringComparison.Ordinal);
     }
 

@@ -19,19 +19,19 @@ public sealed class GroupMembersTests
         Assert.Equal(3, removed.Length);
         Assert.Contains(removed, static node => node.Role == Role.PreCandidate);
         Assert.All(removed, node => Assert.Equal(("not a member", "learner"), (ClusterTexts.StateOf(node, members), NodeLook.ClassOf(node, members))));
-        Assert.Contains("Without it there is no majority", ClusterTexts.Hint(status, isSlow: false), StringComparison.Ordinal);
+        Assert.Contains("Without it there is no majority", Hint(status), StringComparison.Ordinal);
 
         // Nobody leads any more who could tell.
         await group.CrashAsync(status.Leader);
         await lab.DelayAsync(Enough);
         status = await group.GetStatusAsync();
         Assert.Equal(members, GroupMembers.Of(status.Nodes));
-        Assert.StartsWith("Only 1 of 2 voters is running", ClusterTexts.Hint(status, isSlow: false), StringComparison.Ordinal);
+        Assert.StartsWith("Only 1 of 2 voters is running", Hint(status), StringComparison.Ordinal);
         Assert.False(GroupMembers.CanElect(status, await group.GetNetworkAsync()), "one of two is taken for a majority");
 
         await group.RestartAsync(status.Nodes.Single(static node => node.Health == NodeHealth.Crashed).Id);
         status = await group.GetStatusAsync();
-        Assert.Equal("There is no leader. Whose timer runs out first?", ClusterTexts.Hint(status, isSlow: false));
+        Assert.Equal("There is no leader. Whose timer runs out first?", Hint(status));
         Assert.True(GroupMembers.CanElect(status, await group.GetNetworkAsync()), "two of two are not taken for a majority");
     });
 
@@ -40,9 +40,9 @@ public sealed class GroupMembersTests
     {
         await lab.CreateGroupAsync(new GroupSpecification { Name = "default" });
         ILabGroup group = lab.Group("default");
-        Assert.Equal("There is no leader. Whose timer runs out first?", ClusterTexts.Hint(await group.GetStatusAsync(), isSlow: false));
+        Assert.Equal("There is no leader. Whose timer runs out first?", Hint(await group.GetStatusAsync()));
         await group.CampaignAsync(NodeId.Of(2), forced: true);
-        Assert.Equal("n2 asks for votes.", ClusterTexts.Hint(await group.GetStatusAsync(), isSlow: false));
+        Assert.Equal("n2 asks for votes.", Hint(await group.GetStatusAsync()));
     });
 
     [Fact]
@@ -102,4 +102,6 @@ public sealed class GroupMembersTests
 
         return group;
     }
+
+    private static string Hint(GroupStatus status) => ClusterTexts.Hint(status, isSlow: false, isInviting: true);
 }

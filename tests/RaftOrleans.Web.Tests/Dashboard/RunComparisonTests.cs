@@ -20,12 +20,10 @@ public sealed class RunComparisonTests
         RunComparison comparison = await _comparer.CompareAsync(ScenarioLibrary.Shipped.Load("leader-crash"), WithoutPreVote);
         TimeSpan timeout = comparison.Left.Steps.First(static step => step.Event == TraceEvents.Timeout).Time;
         Assert.Equal(timeout, comparison.DiffersAt);
-        string words = ComparisonTexts.Explain(comparison);
-        Assert.StartsWith(
-            $"Both runs are the same up to {Words.Seconds(timeout)}. Then in the left run, at ", words, StringComparison.Ordinal);
-        Assert.Contains(" asks whether the others would vote for it", words, StringComparison.Ordinal);
-        Assert.Contains("In the right one, at ", words, StringComparison.Ordinal);
-        Assert.Contains(" enters term 1, votes for itself", words, StringComparison.Ordinal);
+        Assert.Equal($"Both runs are the same up to {Words.Seconds(timeout)}.", ComparisonTexts.Parting(comparison));
+        int first = comparison.SameLines;
+        Assert.Contains(" asks whether the others would vote for it", comparison.Left.Lines[first].Words, StringComparison.Ordinal);
+        Assert.Contains(" enters term 1, votes for itself", comparison.Right.Lines[first].Words, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -78,7 +78,7 @@ public sealed class SlowBrowserTests : IAsyncLifetime
     [Fact]
     public async Task A_change_keeps_the_change_before_it()
     {
-        State.Show("charts");
+        State.SetParameter(DashboardState.ViewParameter, "charts");
         State.SetParameter("node", "n2");
         State.SetParameter("entry", "3");
         await CatchUpAsync();

@@ -30,7 +30,7 @@ public sealed class StoryTextsTests
     {
         LabEvent line = LabEvents.Of(new TraceEvent(kind, TimeSpan.Zero, NodeId.Of(3), 2, Role.Follower, NodeId.Of(peer), 4, reason));
 
-        Assert.Equal(expected, StoryTexts.Describe(line, Membership.None));
+        Assert.Equal(expected, StorySentences.Of(line, Membership.None));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class StoryTextsTests
         {
             if (line.Kind is LabEventKind.Network or LabEventKind.Group)
             {
-                told.Add(StoryTexts.Describe(line, members));
+                told.Add(StorySentences.Of(line, members));
             }
         }
 

@@ -5,8 +5,6 @@ internal static class FigureCatalog
     /// <summary>The figures: those with published values first.</summary>
     public static IReadOnlyList<Figure> All { get; } =
         [ElectionLanFigure.Make(), ElectionWanFigure.Make(), SplitVotesFigure.Make(), .. SweepFigures.All(), .. ServiceFigures.All()];
-
-    public static Figure? Find(string name) => All.FirstOrDefault(figure => figure.Name == name);
 }
 
 /// <summary>Time to elect a new leader in a local network (Raft paper, section 9.3, figure 16; dissertation, section 9.3).</summary>

@@ -110,13 +110,4 @@ internal static class ScenarioFile
                 Changes = [.. scenario.Changes, $"the planted bug '{BrokenRule.Find(rule)!.Name}'"],
             };
     }
-
-    /// <exception cref="LabException">There is no such option, or the value is not allowed.</exception>
-    public static Scenario WithOption(Scenario scenario, string key, string value)
-    {
-        GroupSpecification group = scenario.Group with { Options = GroupOptions.With(scenario.Group.Options, key, value) };
-        return group.Options.Validate() is [var error, ..]
-            ? throw new LabException(LabFailure.Invalid, error)
-            : scenario with { Group = group, Changes = [.. scenario.Changes, $"{key}={value}"] };
-    }
 }

@@ -278,12 +278,6 @@ internal sealed record ScenarioOff(string? BrokenRule, IReadOnlyList<KeyValuePai
     public override string ToString() => BrokenRule is { } rule
         ? $"rule broken: {rule}"
         : string.Join(", ", Options.Select(option => $"{option.Key}: {option.Value}"));
-
-    /// <exception cref="LabException">An option does not go with the others.</exception>
-    public Scenario TakeFrom(Scenario scenario) =>
-        BrokenRule is { } rule
-            ? ScenarioFile.WithBrokenRule(scenario, rule)
-            : Options.Aggregate(scenario, static (changed, option) => ScenarioFile.WithOption(changed, option.Key, option.Value));
 }
 
 /// <summary>An outcome of a write that a scenario can expect.</summary>

@@ -30,14 +30,14 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
     /// <param name="ofFirst">Settings of the first silo alone.</param>
     public async Task<BackedUpCluster> StartAsync(params (string Key, string Value)[] ofFirst)
     {
-        await Task.WhenAll(Enumerable.Range(0, silos).Select(silo => StartAsync(silo, silo == 0 ? ofFirst : [])));
-        await UntilGroupsExistAsync();
+        await Task.WhenAll(Enumerable.Range(0, silos).Select(silo => this.StartAsync(silo, silo == 0 ? ofFirst : [])));
+        await this.UntilGroupsExistAsync();
         await UntilHealthyAsync();
         return this;
     }
 
     public Task UntilHealthyAsync() =>
-        UntilAsync(static report => report is { GroupsWithoutLeader: 0, NodesDown: 0, NodesBehind: 0, Warnings.Count: 0 }, "the cluster is healthy");
+        this.UntilAsync(static report => report is { GroupsWithoutLeader: 0, NodesDown: 0, NodesBehind: 0, Warnings.Count: 0 }, "the cluster is healthy");
 
     /// <summary>Gives the group and all states a value.</summary>
     /// <returns>The highest ETag.</returns>

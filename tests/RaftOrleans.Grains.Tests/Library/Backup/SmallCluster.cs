@@ -42,14 +42,14 @@ internal sealed class SmallCluster(int founders = 0) : FoundedCluster(founders, 
         await StartAndCheckAsync(settings);
         await WriteAsync();
         await WriteAsync();
-        await UntilAsync(async () => !await Any.Get<StartRestore>().IsPendingAsync(default), "the restore has ended");
+        await this.UntilAsync(async () => !await Any.Get<StartRestore>().IsPendingAsync(default), "the restore has ended");
         await StopAsync();
     }
 
     public async Task StartAndCheckAsync(params (string, string)[] settings)
     {
-        await Task.WhenAll(Enumerable.Range(0, Math.Max(1, Founders)).Select(silo => StartAsync(silo, settings)));
-        await UntilGroupsExistAsync();
+        await Task.WhenAll(Enumerable.Range(0, Math.Max(1, Founders)).Select(silo => this.StartAsync(silo, settings)));
+        await this.UntilGroupsExistAsync();
         for (int write = 0; write < Writes; write++)
         {
             KeyValueClient client = new(Any.Get<OrleansLab>(), GroupOf(write));
@@ -67,14 +67,14 @@ internal sealed class SmallCluster(int founders = 0) : FoundedCluster(founders, 
     /// <summary>Requires that the start of the first silo throws a refusal, or that the silo stops with its exit code.</summary>
     public async Task RefusesAsync(string pattern, params (string, string)[] settings)
     {
-        if (await Record.ExceptionAsync(() => StartAsync(0, settings)) is OrleansConfigurationException refusal)
+        if (await Record.ExceptionAsync(() => this.StartAsync(0, settings)) is OrleansConfigurationException refusal)
         {
             Assert.Matches(pattern, refusal.Message);
             return;
         }
 
-        await UntilAsync(() => ProcessOf(0)!.RefusalCode == 2, "the silo is refused");
-        Assert.Matches(pattern, Logged.Last(static line => line.Contains("The application stops", StringComparison.Ordinal)));
+        await this.UntilAsync(() => ProcessOf(0)!.RefusalCode == 2, "the silo is refused");
+        Assert.Matches(pattern, this.Logged.Last(static line => line.Contains("The application stops", StringComparison.Ordinal)));
         await StopAsync(0);
     }
 

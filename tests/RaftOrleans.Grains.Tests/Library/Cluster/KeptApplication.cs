@@ -55,10 +55,10 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         await changing;
     }
 
-    public Task<ClusterReport> UntilHealthyAsync() => UntilAsync(static report => report is { Health: ClusterHealth.Healthy, Repairs.Count: 0 }, "the cluster is healthy");
+    public Task<ClusterReport> UntilHealthyAsync() => this.UntilAsync(static report => report is { Health: ClusterHealth.Healthy, Repairs.Count: 0 }, "the cluster is healthy");
 
     /// <summary>Waits until a survey shows something that the report leaves out.</summary>
-    public Task UntilSeenAsync(Func<ClusterView, bool> condition, string what) => UntilAsync(_ => condition(Any.Get<ClusterWatch>().Latest!), what);
+    public Task UntilSeenAsync(Func<ClusterView, bool> condition, string what) => this.UntilAsync(_ => condition(Any.Get<ClusterWatch>().Latest!), what);
 
     /// <summary>Whether the files of a running silo hold a disk of a typed group.</summary>
     public async Task<bool> HasDisksAsync(int silo) => (await Task.WhenAll(
@@ -67,12 +67,12 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         select new FileNodeStorage(this[silo].Get<WriteAheadLog>(), $"{name}/n{number}").PeekAsync())).Any(static disk => disk != default);
 
     /// <summary>Repeats a command while the cluster does not answer, as the console does.</summary>
-    public Task CommandAsync(Func<IRaftCluster, Task> command) => UntilAsync(
+    public Task CommandAsync(Func<IRaftCluster, Task> command) => this.UntilAsync(
         async () =>
         {
             try
             {
-                await command(Cluster);
+                await command(this.Cluster);
                 return true;
             }
             catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable)

@@ -23,7 +23,8 @@ public sealed class OneRunTests
     public Task The_built_in_exact_scenarios_have_equal_traces() => RequireEqualAsync(
         new ScenarioLibrary(Path.Combine(RepositoryTop.Find(), "scenarios")).LoadAll()
             .Where(static scenario => scenario.Worlds.Count == 2)
-            .SelectMany(static scenario => scenario.Off is { } off ? [scenario, off.TakeFrom(scenario)] : new[] { scenario })
+            .SelectMany(static scenario =>
+                scenario.Off is null ? new[] { scenario } : [scenario, ScenarioChanges.Apply(scenario, isOff: true, [])])
             .Where(static scenario => scenario.Worlds.Count == 2 && ScenarioRunner.RunSimulated(scenario).Exact)
             .Select(static scenario => (scenario, $"{scenario.Name} {scenario.Group.BrokenRule}")));
 

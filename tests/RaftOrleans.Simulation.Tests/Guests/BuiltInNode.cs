@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Text.Json;
+using RaftOrleans.Consensus;
 
-namespace RaftOrleans.Simulation;
+namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>
 /// The node of this project as a node of the user. It shows how a node in C# is handed to the simulated world, and lets tests compare both ways.
