@@ -48,7 +48,7 @@ internal sealed class BackupCommands : ICommandGroup
         }
 
         IReadOnlyList<string> groups = await CallAsync(run, backups => backups.UndoRestoreAsync(cancellation), cancellation);
-        return run.Done($"put back the earlier data of {Words.Count(groups.Count, "group")}", new { Groups = groups });
+        return run.Done($"put back the earlier data of {Plural.Of(groups.Count, "group")}", new { Groups = groups });
     }
 
     private async Task<int> SaveAsync(Invocation run, CommandScope scope, CancellationToken cancellation)
@@ -94,10 +94,10 @@ internal sealed class BackupCommands : ICommandGroup
         }
 
         string unchanged = result.Unchanged.Count == 0 ? ""
-            : $"; left {Words.Count(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished "
+            : $"; left {Plural.Of(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished "
                 + "(--replace starts over)";
         run.Done(
-            $"restored {Words.Count(result.Restored.Count, "group")} to the state of {BackupPrinter.TimeOf(result.Backup)}"
+            $"restored {Plural.Of(result.Restored.Count, "group")} to the state of {BackupPrinter.TimeOf(result.Backup)}"
                 + $"{BackupPrinter.Caveat(result.Backup.Losses)}{unchanged}",
             new
             {

@@ -5,7 +5,7 @@ internal static class BackupPrinter
 {
     public static string TimeOf(BackupInfo backup) => $"{backup.Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC";
 
-    public static string Size(BackupInfo backup) => $"{Words.Count(backup.Groups.Count, "group")} with {backup.Groups.Sum(static group => group.Bytes):N0} bytes";
+    public static string Size(BackupInfo backup) => $"{Plural.Of(backup.Groups.Count, "group")} with {backup.Groups.Sum(static group => group.Bytes):N0} bytes";
 
     public static string Caveat(IReadOnlyList<string> losses) => losses.Count == 0 ? "" : ", with losses that raft backup inspect lists";
 

@@ -77,7 +77,7 @@ internal static class RecoveryDialog
     private static void PrintPlan(Action<string> say, RaftRecovery recovery)
     {
         RecoveredGroup[] found = [.. recovery.Groups.Where(static group => group.Directory is not null)];
-        say($"Found {Words.Count(found.Length, "group")}:");
+        say($"Found {Plural.Of(found.Length, "group")}:");
         foreach (RecoveredGroup group in found.Take(MaxListed))
         {
             say($"  {group.Name}: up to entry {group.Index}, from {group.Directory}{(group.HasLosses ? ", WITH LOSSES" : "")}");

@@ -68,7 +68,7 @@ internal sealed class BenchCommands : ICommandGroup
         Web.BenchRow? idle = rows.FirstOrDefault(row => row.Writes == 0);
         return rows.Count == 0 || idle is not null
             ? throw CommandException.Failed(
-                $"no write was committed with {Words.Count(idle?.Callers ?? callers[0], "caller")}", "check the group with `raft status`")
+                $"no write was committed with {Plural.Of(idle?.Callers ?? callers[0], "caller")}", "check the group with `raft status`")
             : ExitCode.Done;
     }
 

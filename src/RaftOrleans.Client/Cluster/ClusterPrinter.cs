@@ -26,7 +26,7 @@ internal static class ClusterPrinter
         }));
 
         Write(terminal, ["group in trouble", "survives", "reason"], cluster.Troubles.Take(MaxRows).Select(static group =>
-            new[] { group.Name, group.HasMajority ? Words.Count(group.LossesSurvived, "lost silo") : "no majority", group.Reason }));
+            new[] { group.Name, group.HasMajority ? Plural.Of(group.LossesSurvived, "lost silo") : "no majority", group.Reason }));
         WriteRest(terminal, cluster.GroupsInTrouble - Math.Min(cluster.Troubles.Count, MaxRows), "more group", "in trouble");
 
         Write(terminal, ["repair in group", "node", "from", "to", "reason"], cluster.Repairs.Select(static repair =>
@@ -65,7 +65,7 @@ internal static class ClusterPrinter
     {
         if (count > 0)
         {
-            terminal.Line($"{Words.Count(count, noun)} {state}");
+            terminal.Line($"{Plural.Of(count, noun)} {state}");
         }
     }
 }

@@ -55,7 +55,7 @@ internal sealed class SiloDrain(Invocation run, string verb, string name, TimeSp
 
             int moving = cluster.Repairs.Count(repair => repair.From == name);
             string? obstacle = ObstacleOf(cluster, silo, moving);
-            string left = silo is null ? "not in the report" : $"{Words.Count(silo.Nodes, "node")} left, {moving} moving";
+            string left = silo is null ? "not in the report" : $"{Plural.Of(silo.Nodes, "node")} left, {moving} moving";
             Progress($"silo '{name}': {left}{(obstacle is null ? "" : $"; {obstacle}")}");
             if (obstacle is null || silo?.Nodes < fewest)
             {

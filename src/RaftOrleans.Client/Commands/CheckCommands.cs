@@ -109,11 +109,11 @@ internal sealed class CheckCommands : ICommandGroup
         int clients = history.Operations.Select(operation => operation.Client).Distinct().Count();
         int keys = history.Operations.Select(operation => operation.Key).Distinct(StringComparer.Ordinal).Count();
         terminal.Line(verdict);
-        terminal.Line($"{Words.Count(history.Operations.Count, "operation")}, {Words.Count(clients, "client")}, {Words.Count(keys, "key")}, "
+        terminal.Line($"{Plural.Of(history.Operations.Count, "operation")}, {Plural.Of(clients, "client")}, {Plural.Of(keys, "key")}, "
             + $"{elapsed.TotalSeconds:0.00} s");
         if (check.UnknownKeys.Count > 0)
         {
-            string keysLeft = Words.Count(check.UnknownKeys.Count, "key");
+            string keysLeft = Plural.Of(check.UnknownKeys.Count, "key");
             terminal.Line(Terminal.Clean($"no order was found for {keysLeft}, {check.UnknownKeys[0]} among them"));
         }
 

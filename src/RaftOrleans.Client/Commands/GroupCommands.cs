@@ -75,10 +75,10 @@ internal sealed class GroupCommands : ICommandGroup
     {
         string found = answer.Found < answer.Total ? $", {answer.Found:N0} found" : "";
         string next = answer.Next is null ? "" : $"; the next page: --after {Terminal.Clean(answer.Next)}";
-        terminal.Line($"{Words.Count(answer.Total, "group")}{found}, {answer.Groups.Count:N0} shown{next}");
+        terminal.Line($"{Plural.Of(answer.Total, "group")}{found}, {answer.Groups.Count:N0} shown{next}");
         foreach (LeaderCount silo in answer.Leaders ?? [])
         {
-            terminal.Line($"{Words.Count(silo.Leaders, "leader")}{(silo.Silo is null ? "" : $" on {Terminal.Clean(silo.Silo)}")}, {silo.Asleep:N0} asleep");
+            terminal.Line($"{Plural.Of(silo.Leaders, "leader")}{(silo.Silo is null ? "" : $" on {Terminal.Clean(silo.Silo)}")}, {silo.Asleep:N0} asleep");
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class GroupCommands : ICommandGroup
         await connection.PostAsync<JsonElement>("/api/groups", request, cancellation);
         string of = machine is null ? "" : $" of {machine}";
         return run.Done(
-            $"created group {specification.Name}{of} with {Words.Count(specification.Nodes, "node")}; "
+            $"created group {specification.Name}{of} with {Plural.Of(specification.Nodes, "node")}; "
             + $"use it with --group {specification.Name}",
             new
             {

@@ -83,7 +83,7 @@ internal sealed class StateMachineCommands : ICommandGroup
         {
             run.Terminal.Warn(
                 "this is only one page of the list",
-                $"for the whole state, run `raft state --group {FileOutput.Quoted(connection.Group)}`");
+                $"for the whole state, run `raft state --group {ShellWord.Quoted(connection.Group)}`");
         }
 
         return exitCode;

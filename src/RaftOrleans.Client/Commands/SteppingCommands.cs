@@ -96,7 +96,7 @@ internal sealed class SteppingCommands : ICommandGroup
         {
             StepPrinter.Print(run.Terminal, report, run.Settings.Group);
             string state = answer.Value.Group is { } group ? $"group '{Terminal.Clean(group)}' is held" : "the world is paused";
-            run.Terminal.Line(begin + $"{state} at {now / 1000:0.000000} s, {Words.Count(events, "event")} so far");
+            run.Terminal.Line(begin + $"{state} at {now / 1000:0.000000} s, {Plural.Of(events, "event")} so far");
         });
     }
 
@@ -164,5 +164,5 @@ internal sealed class SteppingCommands : ICommandGroup
     private static string Describe(RunRecording recording) => (recording.Search is null ? "" : "a continued run of the search; ")
         + string.Concat(VariantsOf(recording).Select(static variant => $"variant '{Terminal.Clean(variant)}', "))
         + $"seed {recording.Seed}, {recording.Time.TotalSeconds:0.######} s, "
-        + $"{Words.Count(recording.Events, "event")}, {Words.Count(recording.Commands.Count, "command")}, event log hash {recording.EventHash}";
+        + $"{Plural.Of(recording.Events, "event")}, {Plural.Of(recording.Commands.Count, "command")}, event log hash {recording.EventHash}";
 }

@@ -99,7 +99,7 @@ internal sealed class WorldCommands : ICommandGroup
         if (world.Group is { } group)
         {
             return $"group '{Terminal.Clean(group)}' is held at {world.NowMs / 1000:0.000000} s, "
-                + $"{Words.Count(world.Events ?? 0, "event")} so far";
+                + $"{Plural.Of(world.Events ?? 0, "event")} so far";
         }
 
         string storage = $", storage: {Terminal.Clean(world.Storage)}";
@@ -109,7 +109,7 @@ internal sealed class WorldCommands : ICommandGroup
         }
 
         string pace = world.IsPaused == true ? "paused" : $"runs at {world.Speed ?? 1:0.###}x";
-        return $"{world.World} world at {world.NowMs / 1000:0.000} s, {pace}, {Words.Count(world.Events ?? 0, "event")} so far, "
+        return $"{world.World} world at {world.NowMs / 1000:0.000} s, {pace}, {Plural.Of(world.Events ?? 0, "event")} so far, "
             + $"seed {world.Seed ?? 0}{storage}";
     }
 }

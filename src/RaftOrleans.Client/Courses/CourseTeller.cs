@@ -76,7 +76,7 @@ internal static class CourseTeller
         string unfinished = results.Count < planned ? $"; {planned - results.Count} more did not finish" : "";
         string broken = options.Broken is { } rule ? $"; broken rule: {rule.Broken}" : "";
         terminal.Line(
-            $"{results.Count(result => result.HasPassed)} of {Words.Count(results.Count, "run")} passed, from seed {options.FirstSeed}: "
+            $"{results.Count(result => result.HasPassed)} of {Plural.Of(results.Count, "run")} passed, from seed {options.FirstSeed}: "
             + $"{simulated:N0} s simulated in {elapsed.TotalSeconds:N1} s{broken}{unfinished}");
     }
 

@@ -64,8 +64,8 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
             return Verdict();
         }
 
-        run.Terminal.Line($"{found.Path}: {(Damages.Count == 0 ? "intact" : "DAMAGED")}, {Words.Count(found.Files, "file")}, "
-            + $"{Words.Count(found.Frames, "frame")}, {found.Bytes:N0} bytes");
+        run.Terminal.Line($"{found.Path}: {(Damages.Count == 0 ? "intact" : "DAMAGED")}, {Plural.Of(found.Files, "file")}, "
+            + $"{Plural.Of(found.Frames, "frame")}, {found.Bytes:N0} bytes");
         if (found.TornBytes > 0)
         {
             run.Terminal.Line($"{found.TornBytes:N0} bytes at the end belong to a write that was never acknowledged; they do not count");

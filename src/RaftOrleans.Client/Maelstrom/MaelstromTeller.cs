@@ -23,10 +23,10 @@ internal static class MaelstromTeller
     public static void Tell(Terminal terminal, MaelstromResult result, MaelstromOptions options, string file, StandardErrorReport errors)
     {
         terminal.Line(Verdict(result));
-        terminal.Line($"{Words.Count(options.Nodes, "node")}, {Words.Count(options.Clients, "client")}, {result.Time.TotalSeconds:0.0} s: "
+        terminal.Line($"{Plural.Of(options.Nodes, "node")}, {Plural.Of(options.Clients, "client")}, {result.Time.TotalSeconds:0.0} s: "
             + $"{Plural.Grouped(result.History.Operations.Count, "operation")}, {result.Served:N0} of them served, "
             + $"{Plural.Grouped(result.Messages, "message")}, "
-            + $"{Words.Count(result.Faults.Count, "fault")}"
+            + $"{Plural.Of(result.Faults.Count, "fault")}"
             + (result.SkippedFaults > 0 ? $" ({result.SkippedFaults} more could not be applied)" : ""));
         if (result.Check.Violation is { } violation)
         {
@@ -60,7 +60,7 @@ internal static class MaelstromTeller
         if (result.History.Operations.Count > 0)
         {
             terminal.Line();
-            terminal.Line(Terminal.Clean($"the history has microseconds; check it again with: raft check {FileOutput.Quoted(file)}"));
+            terminal.Line(Terminal.Clean($"the history has microseconds; check it again with: raft check {ShellWord.Quoted(file)}"));
             terminal.Line($"seed {options.Seed} plans the same faults again, but a run in real time does not repeat: the next one may end differently");
         }
     }

@@ -59,7 +59,7 @@ internal sealed class NodeCommands : ICommandGroup
 
     private static void Tell(Terminal terminal, string file, string? build, string start)
     {
-        string node = FileOutput.Quoted(start);
+        string node = ShellWord.Quoted(start);
         terminal.Line($"wrote {file}: it answers everything and elects no leader; its comments say what to write where");
         if (build is not null)
         {
@@ -71,5 +71,5 @@ internal sealed class NodeCommands : ICommandGroup
         terminal.Line("to debug it, print to standard error: every failure shows those lines");
     }
 
-    private static string CommandOf(IEnumerable<string> words) => string.Join(' ', words.Select(FileOutput.Quoted));
+    private static string CommandOf(IEnumerable<string> words) => string.Join(' ', words.Select(ShellWord.Quoted));
 }

@@ -51,7 +51,7 @@ internal sealed class GatewayCredentials
 
         GatewayCredentials credentials = new(given);
         return credentials._secret is { Length: < MinSecretLength and var length }
-            ? throw CommandException.Usage($"the secret has {Words.Count(length, "character")}; it must have at least {MinSecretLength}")
+            ? throw CommandException.Usage($"the secret has {Plural.Of(length, "character")}; it must have at least {MinSecretLength}")
             : credentials;
     }
 

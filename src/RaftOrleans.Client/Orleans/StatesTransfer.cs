@@ -90,10 +90,10 @@ internal static class StatesTransfer
 
         return summary.Kept == 0
             ? ExitCode.Done
-            : throw CommandException.Failed($"the cluster differs from the file in {Words.Count(summary.Kept, "record")}", "--overwrite replaces what the cluster has");
+            : throw CommandException.Failed($"the cluster differs from the file in {Plural.Of(summary.Kept, "record")}", "--overwrite replaces what the cluster has");
     }
 
-    private static string Records(RaftTransferSummary summary) => $"{Words.Count(summary.States, "state")} and {Words.Count(summary.Reminders, "reminder")}";
+    private static string Records(RaftTransferSummary summary) => $"{Plural.Of(summary.States, "state")} and {Plural.Of(summary.Reminders, "reminder")}";
 
     private static int ExitCodeOf(Exception failure) => failure switch
     {
@@ -108,9 +108,9 @@ internal static class StatesTransfer
         private readonly ProgressPrinter _printer = new(run.Terminal, run.Time);
 
         public void Report(RaftTransferProgress value) => _printer.Report(
-            file is null ? $"{verb} {Words.Count(value.Done, "record")}"
-            : value.Done == 0 ? $"checked {Words.Count(value.Checked, "record")}, {file.Position >> 20} of {file.Length >> 20} MiB"
-            : $"{verb} {value.Done} of {Words.Count(value.Checked, "record")}");
+            file is null ? $"{verb} {Plural.Of(value.Done, "record")}"
+            : value.Done == 0 ? $"checked {Plural.Of(value.Checked, "record")}, {file.Position >> 20} of {file.Length >> 20} MiB"
+            : $"{verb} {value.Done} of {Plural.Of(value.Checked, "record")}");
 
         public void Dispose() => _printer.Dispose();
     }

@@ -103,9 +103,6 @@ internal static class FileOutput
             return false;
         }
     }
-
-    /// <inheritdoc cref="ShellWord.Quoted(string)"/>
-    public static string Quoted(string word) => ShellWord.Quoted(word);
 }
 
 /// <summary>Files that commands read: where one cannot be read, the command says so in one line.</summary>

@@ -19,7 +19,7 @@ internal static partial class RecordedCommandText
             WorldCommand.Propose propose => Describe(propose.Command),
             WorldCommand.Request { Asked: SessionCommandRequest asked } => Describe(asked.Command),
             WorldCommand.Request { Asked: NamedCommandRequest asked } => Describe(asked.Command),
-            WorldCommand.Read read => Words.Count(read.Query.Length, "byte"),
+            WorldCommand.Read read => Plural.Of(read.Query.Length, "byte"),
             WorldCommand.Partition partition => string.Join(" | ", partition.Sides.Select(static side => string.Join(' ', side))),
             _ => null,
         };
@@ -31,7 +31,7 @@ internal static partial class RecordedCommandText
                 .LastOrDefault(created => created.Group == command.Group)?.Specification.StateMachine ?? StateMachineRegistry.KeyValue;
             return Machines.Names.Contains(machine)
                 ? LogLines.Of(new LogEntry(1, 1, default, EntryKind.Command, bytes), Machines.Create(machine), isCommitted: false).Command
-                : Words.Count(bytes.Length, "byte");
+                : Plural.Of(bytes.Length, "byte");
         }
     }
 

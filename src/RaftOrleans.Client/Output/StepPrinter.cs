@@ -16,7 +16,7 @@ internal static class StepPrinter
     private static List<string> Lines(StepReportAnswer report, string group)
     {
         List<string> lines =
-            report is { IsComplete: false, Events.Count: > 0 } ? [$"the last {Words.Count(report.Events.Count, "event")}:"] : [];
+            report is { IsComplete: false, Events.Count: > 0 } ? [$"the last {Plural.Of(report.Events.Count, "event")}:"] : [];
         foreach (StepEventRow happened in report.Events)
         {
             lines.Add($"{happened.AtMs / 1000:0.000000} s  {Where(happened.Group)}{happened.What}");

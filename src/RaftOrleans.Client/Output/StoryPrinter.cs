@@ -33,7 +33,7 @@ internal sealed class StoryPrinter(Terminal terminal, int? maxLines, bool foldsE
         IReadOnlyList<LabEvent> past = _story.TakePast();
         foreach (LabEvent line in (foldsElections ? StoryPart.Of(past).Select(static part => part.Headline) : past).TakeWhile(_ => !IsFull))
         {
-            string sentence = Terminal.Clean(StorySentences.Of(line, Membership.None));
+            string sentence = Terminal.Clean(Narrator.Story(line, Membership.None));
             terminal.Wrapped(sentence, $"{EventTimeColumn.InWords(line.Time.TotalMilliseconds),12}  ");
             _lines++;
         }

@@ -16,7 +16,7 @@ internal static class StatusTable
         int strangers = status.Nodes.Count(static node => node.Member is "none");
         string variant = status.Variant is { } name ? $" of the variant '{Terminal.Clean(name)}'" : "";
         return $"group {group}{variant}: "
-            + $"{Words.Count(status.Nodes.Count, "node")}{(strangers == 0 ? "" : $" ({Words.Count(strangers, "non-member")})")}, "
+            + $"{Plural.Of(status.Nodes.Count, "node")}{(strangers == 0 ? "" : $" ({Plural.Of(strangers, "non-member")})")}, "
             + $"{alive} running, {leader}{trouble}";
     }
 

@@ -223,12 +223,6 @@ internal sealed class Terminal
     }
 }
 
-internal static class Words
-{
-    /// <summary><c>1 node</c>, <c>3 nodes</c>.</summary>
-    public static string Count(long count, string noun) => Plural.Of(count, noun);
-}
-
 /// <summary>A column of a table. A plain title converts to a column that is aligned left.</summary>
 internal readonly record struct Column(string Title, Justify? Alignment = null, bool IsHidden = false)
 {

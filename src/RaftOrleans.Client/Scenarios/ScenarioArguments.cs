@@ -144,7 +144,7 @@ internal sealed class ScenarioArguments
             words.AddRange(run.Settings.Gateway is { } gateway ? ["--gateway", $"{gateway}"] : ["--server", $"{run.Settings.Server}"]);
         }
 
-        return string.Join(' ', words.Select(FileOutput.Quoted)) + run.VariantsWords;
+        return string.Join(' ', words.Select(ShellWord.Quoted)) + run.VariantsWords;
     }
 
     /// <summary>The scenario files of the working directory, except those whose names a shell would have to quote.</summary>

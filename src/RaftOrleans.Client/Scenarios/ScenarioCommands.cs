@@ -102,7 +102,7 @@ internal sealed class ScenarioCommands : ICommandGroup
             run.Terminal.Line($"fault: {Word(fault)}, {(coverage == FaultCoverage.Covered ? "covered by Raft's model" : "beyond Raft's model")}");
         }
 
-        run.Terminal.Line($"group: {Words.Count(scenario.Group.Nodes, "node")}, seed {scenario.Seed}");
+        run.Terminal.Line($"group: {Plural.Of(scenario.Group.Nodes, "node")}, seed {scenario.Seed}");
         if (scenario.Worlds.Count < Scenario.AllWorlds.Count)
         {
             run.Terminal.Line($"world: {ScenarioTeller.Where(scenario)} only");

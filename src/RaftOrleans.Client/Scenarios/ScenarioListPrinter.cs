@@ -32,7 +32,7 @@ internal static class ScenarioListPrinter
         Section("Questions that learners ask:", LearnerQuestions.All);
         terminal.Line("Run one with: raft scenario run <name>");
         terminal.Line(
-            $"List all {Words.Count(scenarios.Count, "scenario")} and {Words.Count(studies, "study")} with: raft scenario list --all");
+            $"List all {Plural.Of(scenarios.Count, "scenario")} and {Plural.Of(studies, "study")} with: raft scenario list --all");
 
         void Section(string title, IEnumerable<(string Question, string Scenario)> rows)
         {

@@ -36,7 +36,7 @@ internal sealed class ScenarioSaveCommand
         if (saved.Variant is { } variant && KnownVariants.Find(variant) is null)
         {
             run.Terminal.Warn($"the file was not tried, because the variant '{variant}' is not loaded here; name its file with --variants");
-            return Done($"raft scenario run {FileOutput.Quoted(path)}{VariantsOption.For(variant)}", held: null);
+            return Done($"raft scenario run {ShellWord.Quoted(path)}{VariantsOption.For(variant)}", held: null);
         }
 
         string? failure = Replay(run.Terminal, saved.Text, path, cancellation);
@@ -45,10 +45,10 @@ internal sealed class ScenarioSaveCommand
             run.Terminal.Warn(Diagnostic.Because("the scenario does not hold in the simulator", failure));
         }
 
-        return Done($"raft scenario run {FileOutput.Quoted(path)}{run.VariantsWords}", held: failure is null);
+        return Done($"raft scenario run {ShellWord.Quoted(path)}{run.VariantsWords}", held: failure is null);
 
         int Done(string command, bool? held) => run.Done(
-            Terminal.Clean($"saved {Words.Count(saved.Steps, "step")}; run the file with: {command}"),
+            Terminal.Clean($"saved {Plural.Of(saved.Steps, "step")}; run the file with: {command}"),
             new { File = path, saved.Steps, saved.NotSaved, Held = held });
     }
 

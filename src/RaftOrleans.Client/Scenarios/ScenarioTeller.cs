@@ -30,7 +30,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
             (false, null) => "in the simulator",
             (false, _) => $"in the simulator of the host at {host}",
         };
-        run.Narration.Line($"running {Words.Count(scenario.Group.Nodes, "node")}{variant} {place}, with seed {seed}{broken}{network}");
+        run.Narration.Line($"running {Plural.Of(scenario.Group.Nodes, "node")}{variant} {place}, with seed {seed}{broken}{network}");
         if (scenario.ChangeText is { } change)
         {
             bool hasText = scenario.Steps.Concat(scenario.Expectations).Any(static step => step.Say is not null);
@@ -101,8 +101,8 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
         string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
         run.Narration.Line(
             $"the run took {result.Duration.TotalSeconds:0.000} s of {result.KindOfTime} time, "
-            + $"with {Words.Count(result.Elections, "election")} "
-            + $"and {Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")} (seed {result.Seed}{hash})");
+            + $"with {Plural.Of(result.Elections, "election")} "
+            + $"and {Plural.Of(result.Operations.AcknowledgedWrites, "acknowledged write")} (seed {result.Seed}{hash})");
         if (result is { Held: false, Violation: { } violation })
         {
             PrintViolation(violation, result.Expectations.FirstOrDefault(one => one.Found == violation.Words));

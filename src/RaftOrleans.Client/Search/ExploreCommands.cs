@@ -75,7 +75,7 @@ internal sealed class ExploreCommands : ICommandGroup
         { HasChosenByHistory: true } => "the variant decides by earlier events and times, which this search does not tell apart",
         _ when report.Reached.Committed == 0 => "no entry was committed",
         { HasDeclined: false } when QuorumProof.Of(variant, [report.Bounds.Nodes]).OwnSizes is [] =>
-            $"the variant does not differ from standard Raft in these orders of events of {Words.Count(report.Bounds.Nodes, "node")}",
+            $"the variant does not differ from standard Raft in these orders of events of {Plural.Of(report.Bounds.Nodes, "node")}",
         _ => null,
     };
 

@@ -10,7 +10,7 @@ internal static class ExploreTeller
             // The number of states is not known before the end.
             bar.IsIndeterminate = true;
             bar.Description =
-                $"{Words.Count(progress.Steps, "step")}, {Plural.Grouped(progress.States, "state")}, {progress.Waiting:N0} to continue";
+                $"{Plural.Of(progress.Steps, "step")}, {Plural.Grouped(progress.States, "state")}, {progress.Waiting:N0} to continue";
         }));
 
     public static void Tell(Terminal terminal, ExplorationReport report, bool isInterrupted, string? noVerdict = null)
@@ -36,13 +36,13 @@ internal static class ExploreTeller
         {
             _ when noVerdict is not null => $"{what}, but that is no verdict, because {noVerdict}",
             ExplorationEnding.Exhausted => $"{what} in any order of events within these bounds; "
-                + $"the longest takes {Words.Count(progress.Steps - 1, "step")}, "
-                + $"with up to {Words.Count(reached.Committed, "entry")} committed",
+                + $"the longest takes {Plural.Of(progress.Steps - 1, "step")}, "
+                + $"with up to {Plural.Of(reached.Committed, "entry")} committed",
             ExplorationEnding.Inconclusive => $"{what}, but that is no proof, because {report.Doubt!.Step}",
             ExplorationEnding.Violation => "a property was violated, but the path to it could not be repeated: please report this",
-            _ => $"{what} within {Words.Count(progress.Steps, "step")}, where the search ended because of "
+            _ => $"{what} within {Plural.Of(progress.Steps, "step")}, where the search ended because of "
                 + (report.Ending == ExplorationEnding.TooManyStates ? "--states" : isInterrupted ? "Ctrl+C" : "--time")
-                + $"; it reached term {reached.Terms}, {Words.Count(reached.Writes, "write")} and {Crashes(reached.Crashes)}, "
+                + $"; it reached term {reached.Terms}, {Plural.Of(reached.Writes, "write")} and {Crashes(reached.Crashes)}, "
                 + (progress.Waiting == 0 ? "in the middle of a step" : $"with {Plural.Grouped(progress.Waiting, "state")} left"),
         });
     }
@@ -98,8 +98,8 @@ internal static class ExploreTeller
     }
 
     private static string Describe(ExplorationBounds bounds) =>
-        Words.Count(bounds.Nodes, "node") + (bounds.Variant is { } variant ? $" of the variant '{variant}'" : "")
-        + $", {Words.Count(bounds.Terms, "term")}, {Words.Count(bounds.Writes, "write")}, {Crashes(bounds.Crashes)}"
+        Plural.Of(bounds.Nodes, "node") + (bounds.Variant is { } variant ? $" of the variant '{variant}'" : "")
+        + $", {Plural.Of(bounds.Terms, "term")}, {Plural.Of(bounds.Writes, "write")}, {Crashes(bounds.Crashes)}"
         + (bounds.SlowDisks ? ", slow disks" : "");
 
     private static string Crashes(int count) => count == 1 ? "1 crash" : $"{count} crashes";

@@ -103,7 +103,7 @@ internal sealed class JudgeCommand : ICommandGroup
             {
                 SearchTeller.Tell(run.Narration, small.Plan.Seed, RunFaults.Fit(violation, small));
                 run.Narration.Line(
-                    Terminal.Clean($"  replay the saved run with: raft replay {FileOutput.Quoted(files[0])}{run.VariantsWords}"));
+                    Terminal.Clean($"  replay the saved run with: raft replay {ShellWord.Quoted(files[0])}{run.VariantsWords}"));
                 SearchCommands.WriteFiles(run, reports, small, files[0]);
                 _scenario.Write(
                     run, violation.Property, bug: null, variant, program: null, finder => finder.Find(small.Plan, failure!.Plan),
@@ -133,9 +133,9 @@ internal sealed class JudgeCommand : ICommandGroup
     /// <returns>The path of the page.</returns>
     private string WritePage(Invocation run, VariantVerdict verdict, string directory)
     {
-        string sizes = run.Get(_nodes) is { } nodes ? $" {_nodes.Name} {FileOutput.Quoted(nodes)}" : "";
+        string sizes = run.Get(_nodes) is { } nodes ? $" {_nodes.Name} {ShellWord.Quoted(nodes)}" : "";
         string runs = verdict.Search is { } search ? $" --seed {search.FirstSeed} --runs {verdict.Runs}" : "";
-        string command = $"raft judge {FileOutput.Quoted(run.Get(_file))} --variant {verdict.Variant.Name}{sizes}{runs}";
+        string command = $"raft judge {ShellWord.Quoted(run.Get(_file))} --variant {verdict.Variant.Name}{sizes}{runs}";
         string name = ReportName.Choose(directory, $"{KnownVariants.BareName(verdict.Variant.Name)}-verdict", verdict.Variant.Name + sizes);
         string page = Path.Combine(directory, $"{name}.html");
         FileOutput.WriteText(page, text => text.Write(VerdictReport.Html(verdict, command)));

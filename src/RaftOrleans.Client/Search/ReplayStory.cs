@@ -19,7 +19,7 @@ internal static class ReplayStory
         ];
         if (lines.Count > MaxLines)
         {
-            terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");
+            terminal.Line($"  ({Plural.Of(lines.Count - MaxLines, "earlier line")} left out)");
 
             // The members decide what a majority is in all later lines.
             if (GroupChanges(steps).LastOrDefault(step => IsOfMembers(step) && step.Time < lines[^MaxLines].Time) is { } change)

@@ -110,7 +110,7 @@ internal sealed class ScenarioOption
                 ScenarioFinder finder = new(target, bar is null ? null : Show, cancellation);
                 return (start(finder), WhyNot(finder, target));
 
-                void Show(int steps) => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}");
+                void Show(int steps) => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Plural.Of(steps, "step")}");
             });
     }
 
@@ -174,10 +174,10 @@ internal sealed class ScenarioOption
 
         // A bare word would name a built-in scenario.
         string named = Path.HasExtension(path) || Path.GetFileName(path) != path ? path : $"./{path}";
-        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(named)}{run.VariantsWords}"
+        string command = Terminal.Clean($"raft scenario run {ShellWord.Quoted(named)}{run.VariantsWords}"
             + (file.Target.Bug is { } bug ? $" --break {bug.Name}" : "")
-            + (program is null ? "" : $" --node {FileOutput.Quoted(program.Name)}"));
-        terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Length, "step")} on {Words.Count(file.Nodes, "node")}")
+            + (program is null ? "" : $" --node {ShellWord.Quoted(program.Name)}"));
+        terminal.Line(Terminal.Clean($"wrote {path}: {Plural.Of(file.Length, "step")} on {Plural.Of(file.Nodes, "node")}")
             + (isComplete ? "" : ", the smallest before the interrupt"));
         terminal.Line($"  it fails with: {command}");
         if (program is not null)

@@ -225,8 +225,8 @@ internal sealed class SearchCommands : ICommandGroup
         _scenario.Show(
             run,
             new { file, faults = small.Plan.Schedule!.Count, nodes = small.Plan.Nodes, violation = small.Violation },
-            () => run.Terminal.Line($"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule.Count}, "
-                + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}"),
+            () => run.Terminal.Line($"{Plural.Of(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule.Count}, "
+                + $"{Plural.Of(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}"),
             () => Conclude(run, wantsScenario, small, recorded.Plan, file, nodes, cancellation));
         cancellation.ThrowIfCancellationRequested();
         return Task.FromResult(ExitCode.Done);
@@ -248,8 +248,8 @@ internal sealed class SearchCommands : ICommandGroup
         }
         else if (!run.Json && small.Violation is not null)
         {
-            string node = nodes is null ? "" : $" --node {FileOutput.Quoted(nodes.Name)}";
-            run.Terminal.Line(Terminal.Clean(ScenarioOption.Advice($"raft shrink {FileOutput.Quoted(file)}{node}{run.VariantsWords}")));
+            string node = nodes is null ? "" : $" --node {ShellWord.Quoted(nodes.Name)}";
+            run.Terminal.Line(Terminal.Clean(ScenarioOption.Advice($"raft shrink {ShellWord.Quoted(file)}{node}{run.VariantsWords}")));
         }
     }
 
@@ -309,7 +309,7 @@ internal sealed class SearchCommands : ICommandGroup
         {
             throw RunRecording.TryParse(text) is not null
                 ? CommandException.Usage(
-                    $"{path}: this is a recording, not a run of the search", $"open it with `raft open {FileOutput.Quoted(path)}`")
+                    $"{path}: this is a recording, not a run of the search", $"open it with `raft open {ShellWord.Quoted(path)}`")
                 : CommandException.Usage($"{path}: {failure.Message}");
         }
     }
@@ -338,8 +338,8 @@ internal sealed class SearchCommands : ICommandGroup
 
     private static IReadOnlyList<string> Commands(string file, string report, string variants) =>
     [
-        $"raft replay {FileOutput.Quoted(Path.GetFileName(file))}{variants}",
-        $"raft diagram {FileOutput.Quoted(report)}.trace.ndjson -o trace.svg",
+        $"raft replay {ShellWord.Quoted(Path.GetFileName(file))}{variants}",
+        $"raft diagram {ShellWord.Quoted(report)}.trace.ndjson -o trace.svg",
     ];
 
     /// <summary>The known bug that an option names.</summary>

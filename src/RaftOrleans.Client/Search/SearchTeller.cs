@@ -20,7 +20,7 @@ internal static class SearchTeller
         {
             bar.IsIndeterminate = true;
             bar.Description =
-                $"shrinking, {Words.Count(runs, "run")}: {Words.Count(plan.Nodes, "node")}, {Words.Count(plan.Schedule!.Count, "fault")}";
+                $"shrinking, {Plural.Of(runs, "run")}: {Plural.Of(plan.Nodes, "node")}, {Plural.Of(plan.Schedule!.Count, "fault")}";
         }));
 
     public static void PrintTotals(Terminal terminal, SwarmReport report, string? variant = null)
@@ -47,7 +47,7 @@ internal static class SearchTeller
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
             Tell(terminal, result.Plan.Seed, RunFaults.Fit(RunFaults.Dated(small) ?? RunFaults.Dated(result)[0], small));
             TellBeyond(terminal, result);
-            terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(FileOutput.Quoted(file) + variants)}");
+            terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(ShellWord.Quoted(file) + variants)}");
         }
 
         if (saved.Count == 0)
@@ -61,7 +61,7 @@ internal static class SearchTeller
 
             string what = account.Conclusion;
             terminal.Line($"{what}; continue with: {(options with { FirstSeed = report.NextSeed, Runs = null, Time = null }).ToCommand()}"
-                + variants + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
+                + variants + (node is null ? "" : $" --node {ShellWord.Quoted(node)}"));
         }
     }
 
@@ -123,7 +123,7 @@ internal static class SearchTeller
 
         SearchPlan plan = recorded.Plan;
         string variant = plan.Options.Variant is { } name ? $" of the variant '{name}'" : "";
-        terminal.Line($"seed {plan.Seed} runs {Words.Count(plan.Nodes, "node")}{variant} and {Words.Count(plan.Clients, "client")}, "
+        terminal.Line($"seed {plan.Seed} runs {Plural.Of(plan.Nodes, "node")}{variant} and {Plural.Of(plan.Clients, "client")}, "
             + $"and injects faults for {plan.FaultTime.TotalSeconds:0.###} s");
         ViolationPrinter.PrintRule(terminal, recorded.Rule);
 

@@ -47,7 +47,7 @@ internal static class VariantOptions
     {
         CheckedVariant[] loaded = CommandException.AsUsage(() => VariantFiles.Load(path, run.Host.Error));
         run.NamedVariants = Array.ConvertAll(loaded, static one => one.Name);
-        run.VariantsWords = $" {FileOption} {FileOutput.Quoted(path)}";
+        run.VariantsWords = $" {FileOption} {ShellWord.Quoted(path)}";
         return loaded;
     }
 

@@ -157,8 +157,8 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
     /// <returns>The path of the page.</returns>
     private string WriteReport(StudySummary summary, string directory)
     {
-        string varied = string.Concat((run.Get(options.Vary) ?? []).Select(static text => $" --vary {FileOutput.Quoted(text)}"));
-        string shown = run.Get(options.Show) is { } statistics ? $" --show {FileOutput.Quoted(statistics)}" : "";
+        string varied = string.Concat((run.Get(options.Vary) ?? []).Select(static text => $" --vary {ShellWord.Quoted(text)}"));
+        string shown = run.Get(options.Show) is { } statistics ? $" --show {ShellWord.Quoted(statistics)}" : "";
         string command = $"{arguments.CommandOf(run, plan.Places, plan.FirstSeed, varied: [])}{varied} --runs {plan.Runs}{shown}";
 
         // An interrupted study must not replace the report of a whole one.

@@ -87,14 +87,6 @@ public sealed class RingLayout
     }
 }
 
-/// <summary>The sides of a network: nodes that reach each other, directly or over others.</summary>
-internal static class NetworkSides
-{
-    /// <summary>The sides in the order of their first nodes; one side if nothing is split.</summary>
-    /// <param name="network">Two nodes are separated if both directions of their link are cut.</param>
-    public static IReadOnlyList<IReadOnlyList<NodeId>> Of(GroupStatus status, NetworkStatus network) => FaultsInForce.Sides(status, network);
-}
-
 /// <summary>The look of a node. Its shape alone tells its state, for users who do not see colours.</summary>
 internal static class NodeLook
 {

@@ -90,7 +90,7 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
         }
 
         NodeStatus leader = status.Node(status.Leader);
-        IReadOnlyList<NodeId> side = NetworkSides.Of(status, network).First(side => side.Contains(leader.Id));
+        IReadOnlyList<NodeId> side = FaultsInForce.Sides(status, network).First(side => side.Contains(leader.Id));
         return leader.CommitIndex == leader.LastIndex && leader.Peers.All(peer =>
             peer.MatchIndex == leader.LastIndex || !side.Contains(peer.Id) || status.Node(peer.Id).Health != NodeHealth.Running);
     }

@@ -11,7 +11,7 @@ internal sealed record LessonQuestion(string Text, string Answer, int StepCount)
 /// <param name="variant">The name of the group's variant, by whose quorums the answers count; or null.</param>
 internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts, string? variant)
 {
-    private string Enough => $"a {Quorum.Noun(variant)}";
+    private string Enough => $"a {QuorumLack.Noun(variant)}";
 
     /// <param name="moment">The moment that tells the fact.</param>
     public LessonQuestion About(TimedFact asked, LessonMoment moment)

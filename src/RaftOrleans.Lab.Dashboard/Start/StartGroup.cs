@@ -10,7 +10,7 @@ public sealed class StartGroup
         Sample = sample;
         _members = GroupMembers.Of(sample.Status.Nodes);
         Running = [.. GroupMembers.RunningVoters(sample.Status)];
-        Sides = NetworkSides.Of(sample.Status, sample.Network);
+        Sides = FaultsInForce.Sides(sample.Status, sample.Network);
         LargeSide = Sides.FirstOrDefault(side => IsMajority(Running.Select(static node => node.Id).Where(side.Contains)));
         Leader = sample.Status.Leader is { IsNone: false } leader ? sample.Status.Node(leader) : null;
         CanElect = GroupMembers.CanElect(sample.Status, sample.Network);

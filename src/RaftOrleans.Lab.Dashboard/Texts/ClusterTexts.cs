@@ -77,7 +77,7 @@ internal static class ClusterTexts
             return Hint(sample.Status, isSlow, isInviting);
         }
 
-        string enough = Quorum.Noun(sample.Status.Variant);
+        string enough = QuorumLack.Noun(sample.Status.Variant);
         string few = group.LeaderOfFew is { } old ? $" {old.Id} still leads term {old.Term}, without a {enough}." : "";
         string most = group.LargeSide is not { } side ? $"No side has a {enough}."
             : group.LeaderOfMost is { } leader ? $"{leader.Id} leads the {enough} in term {leader.Term}."
@@ -101,7 +101,7 @@ internal static class ClusterTexts
             return isSlow ? $"{status.Leader} leads."
                 : !isInviting ? leads
                 : Quorum.ToElect(GroupMembers.Of(status.Nodes), status.Variant).IsMetBy(others) ? $"{leads} Crash it and watch."
-                : $"{leads} Without it there is no {Quorum.Noun(status.Variant)} to elect another.";
+                : $"{leads} Without it there is no {QuorumLack.Noun(status.Variant)} to elect another.";
         }
 
         NodeId[] candidates = [.. GroupMembers.RunningVoters(status).Where(static node => node.Role == Role.Candidate).Select(static node => node.Id).Order()];

@@ -73,7 +73,7 @@ internal static class LessonTexts
     public static string Candidate(TraceStep step, bool isTimer) =>
         $"{Wants(step, isTimer)} It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
-    internal static string Welcome(TraceStep step, string? variant) => $"A {Quorum.Noun(variant)} would vote for {step.Node}. "
+    internal static string Welcome(TraceStep step, string? variant) => $"A {QuorumLack.Noun(variant)} would vote for {step.Node}. "
         + $"It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
     public static string Follower(TraceStep step) =>
@@ -116,7 +116,8 @@ internal static class LessonTexts
     internal static string Commit(NodeFact.Commits commit, bool isBroken, string? variant = null) => commit switch
     {
         _ when isBroken => $"{commit.Node} treats {commit.Entries.End} as committed.",
-        { AsLeader: true } => $"{commit.Node} learns that a {Quorum.Noun(variant)} holds {commit.Entries.End}, so the entry is committed.",
+        { AsLeader: true } =>
+            $"{commit.Node} learns that a {QuorumLack.Noun(variant)} holds {commit.Entries.End}, so the entry is committed.",
         _ => $"{commit.Node} learns from the leader that {commit.Entries.End} is committed.",
     };
 

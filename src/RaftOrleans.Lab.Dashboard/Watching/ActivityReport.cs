@@ -29,6 +29,6 @@ public sealed record ActivityReport
 }
 
 /// <summary>Latency of the dashboard's clients between two looks, in milliseconds; null if none was answered.</summary>
-public sealed record LatencyPoint(TimeSpan Time, double PerSecond, double? Median, double? P95, double? P99);
+public sealed record LatencyPoint(TimeSpan Time, double? Median, double? P95, double? P99);
 
 internal sealed record AnswerLine(int Number, string Asked, OperationOutcome Outcome, string Answer);

@@ -130,7 +130,7 @@ public sealed class GroupActivity
             .. operations.Where(operation => operation is { Outcome: OperationOutcome.Ok, Return: { } end } && end > before.Ticks && end <= now.Ticks)
                 .Select(operation => (operation.Return!.Value - operation.Call) / (double)TimeSpan.TicksPerMillisecond).Order(),
         ];
-        LatencyPoint point = new(now, times.Length / (now - before).TotalSeconds, At(0.5), At(0.95), At(0.99));
+        LatencyPoint point = new(now, At(0.5), At(0.95), At(0.99));
         return [.. points.TakeLast(MaxLatencies - 1), point];
 
         double? At(double share) => times.Length == 0 ? null : times[(int)Math.Ceiling(times.Length * share) - 1];

@@ -73,7 +73,7 @@ internal static class Effects
 
     public static string? OfShape(GroupStatus status) => status.Nodes.Select(static node => node.Id)
         .Except(GroupMembers.Of(status.Nodes).Voters)
-        .Select(node => $"the shape also counts {node}, which is not a voter; list the sides to choose a {Quorum.Noun(status.Variant)}")
+        .Select(node => $"the shape also counts {node}, which is not a voter; list the sides to choose a {QuorumLack.Noun(status.Variant)}")
         .FirstOrDefault();
 
     /// <summary>What stays when the time of a fault is over.</summary>

@@ -21,5 +21,5 @@ internal static class FailureScene
     /// </summary>
     public static IEnumerable<string> EventLines(IReadOnlyList<LabEvent> story, TimeSpan origin, int count) =>
         StoryPart.Of(story).SelectMany(static part => part.Summary).TakeLast(count).Select(line => FormattableString.Invariant(
-            $"{line.Time.Since(origin).TotalSeconds,7:0.000} s  {StorySentences.Of(line, Membership.None)}"));
+            $"{line.Time.Since(origin).TotalSeconds,7:0.000} s  {Narrator.Story(line, Membership.None)}"));
 }

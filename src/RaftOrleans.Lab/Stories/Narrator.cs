@@ -144,7 +144,7 @@ internal static class Narrator
     private static string Side(IReadOnlyList<NodeId> nodes, Membership members, string? variant) =>
         string.Join(", ", nodes) + nodes switch
         {
-            _ when Quorum.CanServe(members, variant, nodes) => $" (a {Quorum.Noun(variant)})",
+            _ when Quorum.CanServe(members, variant, nodes) => $" (a {QuorumLack.Noun(variant)})",
             [_] => " (alone)",
             _ => "",
         };

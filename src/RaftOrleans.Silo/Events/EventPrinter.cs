@@ -58,7 +58,7 @@ internal sealed class EventPrinter(ILab lab, SiloSettings settings, TimeSpan sin
     private static string Line(LabEvent happened, GroupFollower group, string label)
     {
         // A user's own node words its failures, and control characters could drive the terminal.
-        string sentence = string.Concat(StorySentences.Of(happened, Membership.None).Select(static letter => char.IsControl(letter) ? ' ' : letter));
+        string sentence = string.Concat(Narrator.Story(happened, Membership.None).Select(static letter => char.IsControl(letter) ? ' ' : letter));
         return $"{EventTimeColumn.InWords(happened.Time.TotalMilliseconds),12}  {label}{Names.InSentence(sentence, group.HasNumberedNodes)}";
     }
 

@@ -55,7 +55,7 @@ public sealed class RunWordsTests(GrainHost host) : IDisposable
     [Fact]
     public void The_event_of_lost_records_is_a_sentence() => Assert.Equal(
         "n2 has lost its records in the grain storage",
-        StorySentences.Of(LabEvents.LostRecords(TimeSpan.Zero, NodeId.Of(2)), Membership.None));
+        Narrator.Story(LabEvents.LostRecords(TimeSpan.Zero, NodeId.Of(2)), Membership.None));
 
     private async Task<Raft> RunAsync(string text, params string[] options)
     {

@@ -49,7 +49,7 @@ public sealed class RingLayoutTests
         GroupStatus status = new("g", default, [.. Enumerable.Range(1, 4).Select(number => new NodeStatus { Id = NodeId.Of(number), Health = NodeHealth.Running })]);
         NetworkStatus network = new([.. Cut(1, 3), .. Cut(1, 4), .. Cut(2, 3), .. Cut(2, 4), .. Cut(1, 2).Take(1)]);
 
-        Assert.Equal(["n1 n2", "n3 n4"], NetworkSides.Of(status, network).Select(side => string.Join(' ', side)));
+        Assert.Equal(["n1 n2", "n3 n4"], FaultsInForce.Sides(status, network).Select(side => string.Join(' ', side)));
 
         static IEnumerable<LinkStatus> Cut(int a, int b) =>
         [

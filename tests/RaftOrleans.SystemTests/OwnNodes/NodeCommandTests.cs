@@ -38,11 +38,11 @@ public sealed class NodeCommandTests : IDisposable
 
         string stem = Path.Combine(Target, "node").Replace('\\', '/');
         string program = OperatingSystem.IsWindows() ? $"{stem}.exe" : stem;
-        string node = FileOutput.Quoted(CommandText.JoinProgram([program]));
+        string node = ShellWord.Quoted(CommandText.JoinProgram([program]));
         Assert.Equal(
             [
                 $"wrote {stem}.go: it answers everything and elects no leader; its comments say what to write where",
-                $"compile it: go build -o {FileOutput.Quoted(program)} {FileOutput.Quoted($"{stem}.go")}",
+                $"compile it: go build -o {ShellWord.Quoted(program)} {ShellWord.Quoted($"{stem}.go")}",
                 $"the first test to pass: raft course mit-6.5840 --only TestInitialElection3A --node {node}",
                 $"then search for violations: raft fuzz --node {node}",
                 "to debug it, print to standard error: every failure shows those lines",

@@ -30,7 +30,7 @@ public sealed class StoryTextsTests
     {
         LabEvent line = LabEvents.Of(new TraceEvent(kind, TimeSpan.Zero, NodeId.Of(3), 2, Role.Follower, NodeId.Of(peer), 4, reason));
 
-        Assert.Equal(expected, StorySentences.Of(line, Membership.None));
+        Assert.Equal(expected, Narrator.Story(line, Membership.None));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class StoryTextsTests
         {
             if (line.Kind is LabEventKind.Network or LabEventKind.Group)
             {
-                told.Add(StorySentences.Of(line, members));
+                told.Add(Narrator.Story(line, members));
             }
         }
 

@@ -92,7 +92,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     private IEnumerable<string> RefusalsBehind(ScenarioStep step) =>
         step.Action is ScenarioAction.Expect(ScenarioFact.Leader { State: LeaderState.None }) && !run.Scenario.IsByHand
         && StoryPart.Of(run.Events.Story(untilViolation: false)) is [.., var last]
-            ? last.Refusals.Select(static refusal => StorySentences.Of(refusal, Membership.None))
+            ? last.Refusals.Select(static refusal => Narrator.Story(refusal, Membership.None))
             : [];
 
     /// <summary>The key to the names that a step gives, as far as they stay in its text.</summary>

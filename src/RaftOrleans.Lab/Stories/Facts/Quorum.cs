@@ -33,9 +33,6 @@ internal sealed class Quorum
     public static bool CanServe(Membership members, string? variant, IReadOnlyCollection<NodeId> nodes) =>
         ToElect(members, variant).IsMetBy(nodes) && ToCommit(members, variant).IsMetBy(nodes);
 
-    /// <summary>The word for enough nodes.</summary>
-    public static string Noun(string? variant) => QuorumLack.Noun(variant);
-
     /// <summary>Of a variant that this process has not loaded, no set is known to be enough.</summary>
     public bool IsMetBy(IEnumerable<NodeId> nodes)
     {
