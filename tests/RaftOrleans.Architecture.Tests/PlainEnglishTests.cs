@@ -5,7 +5,7 @@ namespace RaftOrleans.Architecture.Tests;
 /// <summary>Keeps phrases that no engineer would say out of string literals, Razor pages and the prose of scenarios.</summary>
 public partial class PlainEnglishTests
 {
-    /// <summary>Saved runs hold these texts or their hash, so they cannot change. ReleasedText translates them for users.</summary>
+    /// <summary>Saved runs hold these texts or their hash, so they cannot change. StoredTraceText translates them for users.</summary>
     private static readonly string[] RecordedLiterals = ["\"disk goes on\"", "\"the membership is still under way\""];
 
     [Theory]

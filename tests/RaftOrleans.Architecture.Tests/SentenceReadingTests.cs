@@ -9,7 +9,7 @@ public partial class SentenceReadingTests
     /// <summary>The files that may search a text for words.</summary>
     private static readonly string[] Readers =
     [
-        "ReleasedText.cs", "RecordedNotes.cs",
+        "StoredTraceText.cs", "RecordedNotes.cs",
 
         // The texts of .NET, YamlDotNet, RocksDB and foreign files, which come without a code.
         "CommandLine.cs", "ForeignFiles.cs", "JsonText.cs", "MachineFailures.cs", "SiloCommandLine.cs", "Status.cs",

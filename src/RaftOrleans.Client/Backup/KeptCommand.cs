@@ -33,7 +33,7 @@ internal sealed class KeptCommand : ICommandGroup
     {
         string directory = run.Get(_directory);
         KeptItem[] items = Directory.Exists(directory)
-            ? KeptFiles.List(directory)
+            ? SetAsideFiles.List(directory)
             : throw CommandException.Usage($"there is no directory '{directory}'");
         if (run.Get(_delete) is not { } name)
         {
@@ -44,7 +44,7 @@ internal sealed class KeptCommand : ICommandGroup
             ?? throw CommandException.Usage($"'{directory}' keeps no item '{name}'", $"`raft kept {directory}` lists the names");
         try
         {
-            await KeptFiles.DeleteAsync(directory, named);
+            await SetAsideFiles.DeleteAsync(directory, named);
         }
         catch (StorageInUseException running)
         {

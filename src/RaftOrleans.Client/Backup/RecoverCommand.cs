@@ -51,7 +51,7 @@ internal sealed class RecoverCommand : ICommandGroup
         }
 
         if (request.To is { } to && Path.GetFileName(to) is var name
-            && (name is Storage.KeptFiles.RecoveryArchive or Storage.KeptFiles.RecoveryPending || Storage.DamagedLog.IsOfLog(name))
+            && (name is Storage.SetAsideFiles.RecoveryArchive or Storage.SetAsideFiles.RecoveryPending || Storage.DamagedLog.IsOfLog(name))
             && request.Directories.Any(directory => Path.GetFullPath(Path.Combine(directory, name)) == Path.GetFullPath(to)))
         {
             throw CommandException.Usage($"--to is '{to}', which the silo would take for its own file; choose another name");

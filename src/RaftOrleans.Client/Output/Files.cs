@@ -145,7 +145,7 @@ internal static class FileInput
 /// <summary>What a run leaves behind where it was asked for: a report, a trace.</summary>
 /// <param name="report">Directory of the report, or null.</param>
 /// <param name="trace">File of the trace, or null.</param>
-internal sealed class RunFiles(string? report, string? trace)
+internal sealed class RunOutputFiles(string? report, string? trace)
 {
     public bool AreWanted => report is not null || trace is not null;
 

@@ -144,7 +144,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         long seed = run.Get(_arguments.Seed) ?? scenario.Seed;
         string world = _arguments.Places.Of(scenario, run);
         ScenarioPlayer player = new(run, _arguments.Places);
-        var files = new RunFiles(run.Get(_arguments.Report), run.Get(_arguments.Trace));
+        var files = new RunOutputFiles(run.Get(_arguments.Report), run.Get(_arguments.Trace));
         files.Prepare();
         using NodePool? nodes = _arguments.OpenNodes(run, scenario, [world], cancellation);
         scenario = nodes is null ? scenario : scenario with { Changes = [.. scenario.Changes, $"the node '{nodes.Name}'"] };

@@ -82,7 +82,7 @@ internal sealed class ExploreCommands : ICommandGroup
     private Task<int> ExploreAsync(Invocation run, CancellationToken cancellation)
     {
         ExplorationBounds bounds = Bounds(run);
-        var files = new RunFiles(null, run.Get(_trace));
+        var files = new RunOutputFiles(null, run.Get(_trace));
         files.Prepare();
         bool wantsScenario = _scenario.Prepare(run);
         CheckedVariant? variant = KnownVariants.Find(bounds.Variant);

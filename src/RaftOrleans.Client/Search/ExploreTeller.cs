@@ -17,7 +17,7 @@ internal static class ExploreTeller
     {
         ExplorationProgress progress = report.Progress;
         string states = progress.States == 1 ? "1 state" : $"{progress.States:N0} states";
-        if (report.Doubt is { Shortcut: not Shortcut.Content } doubt && report.Bounds.Broken is null)
+        if (report.Doubt is { Shortcut: not SearchShortcut.Content } doubt && report.Bounds.Broken is null)
         {
             terminal.Line($"the search was repeated with fewer shortcuts, because {doubt.Step}");
         }

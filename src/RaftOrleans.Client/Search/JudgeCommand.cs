@@ -77,7 +77,7 @@ internal sealed class JudgeCommand : ICommandGroup
 
         string directory = run.Get(_out)!;
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
-        RunFiles reports = new(run.Get(_report), trace: null);
+        RunOutputFiles reports = new(run.Get(_report), trace: null);
         reports.Prepare();
         _scenario.Prepare(run);
         VariantVerdict verdict = await FindVerdictAsync(run, search, cancellation);

@@ -112,7 +112,7 @@ internal sealed class SearchCommands : ICommandGroup
         // A search may take hours, so what cannot be written is found out before it.
         string directory = run.Get(_out)!;
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
-        new RunFiles(run.Get(_report), null).Prepare();
+        new RunOutputFiles(run.Get(_report), null).Prepare();
         _scenario.Prepare(run);
         using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         if (nodes is not null && options.Broken is not null)
@@ -135,7 +135,7 @@ internal sealed class SearchCommands : ICommandGroup
 
     private int Report(Invocation run, FuzzRun fuzz, NodePool? nodes, GuestSearch? guests, CancellationToken cancellation)
     {
-        (int shrinkRuns, RunFiles files) = (ShrinkRuns(run), new RunFiles(run.Get(_report), null));
+        (int shrinkRuns, RunOutputFiles files) = (ShrinkRuns(run), new RunOutputFiles(run.Get(_report), null));
         (SwarmSearchOptions options, SwarmReport report, QuorumProof? proof) = (fuzz.Account!.Options, fuzz.Account.Report, fuzz.Proof);
         GuestTeller.Announce(run.Narration, guests is null ? [] : report.Failures);
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
@@ -195,7 +195,7 @@ internal sealed class SearchCommands : ICommandGroup
             FileOutput.WriteText(path, text => recorded.Repeat(text));
         }
 
-        var files = new RunFiles(run.Get(_report), run.Get(_trace));
+        var files = new RunOutputFiles(run.Get(_report), run.Get(_trace));
         files.Prepare();
         cancellation.ThrowIfCancellationRequested();
         SearchTeller.Tell(run.Terminal, run.Json, recorded, result, events, run.IsGiven(_last) || until is not null);
@@ -325,7 +325,7 @@ internal sealed class SearchCommands : ICommandGroup
         return path;
     }
 
-    public static void WriteFiles(Invocation run, RunFiles files, FailingRun failing, string file)
+    public static void WriteFiles(Invocation run, RunOutputFiles files, FailingRun failing, string file)
     {
         if (files.AreWanted)
         {

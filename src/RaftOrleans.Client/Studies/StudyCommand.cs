@@ -16,7 +16,7 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
             await CheckHostAsync(cancellation);
         }
 
-        new RunFiles(_report, trace: null).Prepare();
+        new RunOutputFiles(_report, trace: null).Prepare();
         await using TextWriter csv = OpenCsv();
         run.Narration.Line(ScenarioTeller.Heading(file));
         StudyVariant first = plan.Variants[0];

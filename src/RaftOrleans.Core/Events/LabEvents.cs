@@ -15,7 +15,7 @@ internal static class LabEvents
             What = Describe(in trace, ""),
             Role = trace.Role,
             Peer = trace.Peer,
-            Reason = because.Length == 0 ? null : trace.Cause ?? ReleasedText.ReasonOfStep(trace.Reason),
+            Reason = because.Length == 0 ? null : trace.Cause ?? StoredTraceText.ReasonOfStep(trace.Reason),
         };
         string details = facts is null ? Describe(in trace, because) : facts.What + because;
         return new(0, trace.Time, "", LabEventKind.Node, trace.Kind.ToString(), trace.Node, trace.Term, details) { Facts = facts };

@@ -63,7 +63,7 @@ internal sealed class NodeMetrics
     /// <param name="now">When it was done, by the same clock; the same time where the world's time stands still meanwhile.</param>
     public void Stepped(RaftNode node, NodeOutput output, TimeSpan began, TimeSpan now)
     {
-        Listeners.Call((this, node, output.Write, began, now), static step => step.Item1.MeasureWrites(step.node, step.Write, step.began, step.now));
+        TelemetryListeners.Call((this, node, output.Write, began, now), static step => step.Item1.MeasureWrites(step.node, step.Write, step.began, step.now));
         _isAsleep = node.IsAsleep;
         HasDifference = node.CopyDifference is not null;
         if (!RaftMeter.IsListenedTo)
@@ -84,7 +84,7 @@ internal sealed class NodeMetrics
             }
         }
 
-        Listeners.Call((this, node.Role, output), static step => step.Item1.Count(step.Role, step.output));
+        TelemetryListeners.Call((this, node.Role, output), static step => step.Item1.Count(step.Role, step.output));
         _role = node.Role;
     }
 

@@ -79,7 +79,7 @@ internal static class RaftActivities
         }
     }
 
-    private static void Stop(Activity? activity) => Listeners.Call(activity, static ended => ended?.Dispose());
+    private static void Stop(Activity? activity) => TelemetryListeners.Call(activity, static ended => ended?.Dispose());
 
     /// <summary>Starts the activity itself: started by its caller, it would still be the current one there when it is over.</summary>
     private static async Task<ProposalAnswer> FollowAsync(Func<Activity?> start, Func<Task<ProposalAnswer>> ask)

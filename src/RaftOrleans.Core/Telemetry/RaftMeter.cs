@@ -151,7 +151,7 @@ internal static class FaultMetrics
             && happened.Kind is LabEventKind.Process or LabEventKind.Network
             && Kinds.TryGetValue(happened.Name, out string? kind))
         {
-            Listeners.Call((group, kind), static fault => RaftMeter.Faults.Add(1, new(RaftMeter.Group, fault.group), new(RaftMeter.Kind, fault.kind)));
+            TelemetryListeners.Call((group, kind), static fault => RaftMeter.Faults.Add(1, new(RaftMeter.Group, fault.group), new(RaftMeter.Kind, fault.kind)));
         }
     }
 }

@@ -88,7 +88,7 @@ public sealed class RingLayout
 }
 
 /// <summary>The look of a node. Its shape alone tells its state, for users who do not see colours.</summary>
-internal static class NodeLook
+internal static class NodeAppearance
 {
     public const int LeaderCorners = 6;
     public const int CandidateCorners = 4;

@@ -132,11 +132,11 @@ internal sealed class RunAnimation
         (double x, double y) = _layout.Of(span.Node);
         int corners = span.Class switch
         {
-            "leader" => NodeLook.LeaderCorners,
-            "candidate" => NodeLook.CandidateCorners,
+            "leader" => NodeAppearance.LeaderCorners,
+            "candidate" => NodeAppearance.CandidateCorners,
             _ => 0,
         };
-        string body = $"<path class=\"{span.Class}\" d=\"{NodeLook.OutlineOf(corners, _layout.NodeRadius)}\"/>";
+        string body = $"<path class=\"{span.Class}\" d=\"{NodeAppearance.OutlineOf(corners, _layout.NodeRadius)}\"/>";
         _svg.Append($"<g transform=\"translate({N(x)} {N(y)})\" opacity=\"{(begin <= 0 ? 1 : 0)}\">{body}")
             .Append($"<text class=\"name\" y=\"-1\">{Names.Name(span.Node)}</text><text class=\"term\" y=\"17\">{(span.Class is "crashed" or "paused" ? span.Class : ClusterTexts.Term(span.Term))}</text>")
             .Append($"{Visible(begin, end)}</g>\n");

@@ -144,7 +144,7 @@ public sealed class GroupActivity
 
         public SafetyWatch Safety { get; } = new(group);
 
-        public StateReader States { get; } = new(lab, group);
+        public StateTableReader States { get; } = new(lab, group);
 
         public LiveClients Clients { get; } = new(lab, group);
 

@@ -30,7 +30,7 @@ public sealed record StateRow(string Name, IReadOnlyList<string?> Values)
 }
 
 /// <summary>Reads the state machine of every member. It asks a node again only when that has applied more.</summary>
-internal sealed class StateReader(ILab lab, ILabGroup group)
+internal sealed class StateTableReader(ILab lab, ILabGroup group)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 

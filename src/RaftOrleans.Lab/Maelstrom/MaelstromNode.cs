@@ -23,7 +23,7 @@ internal sealed class MaelstromNode(
     /// <summary>Who sends <c>init</c>; the clients begin with c1.</summary>
     private const string Initiator = "c0";
 
-    private NodeProcess? _process;
+    private MaelstromProcess? _process;
     private FrozenProcess? _frozen;
     private bool _isDown = true;
 
@@ -42,7 +42,7 @@ internal sealed class MaelstromNode(
     {
         Errors.MarkRestart(events.Now);
         ChildProgram program = ChildProgram.Start(options.Command, line => Errors.Add(events.Now, line), (DirectoryVariable, directory));
-        NodeProcess process = _process = new NodeProcess(
+        MaelstromProcess process = _process = new MaelstromProcess(
             program,
             (sender, message) => events.Do(() => OnMessage(sender, message)),
             (ended, reason) => events.Do(() => OnEnd(ended, reason)));
@@ -99,7 +99,7 @@ internal sealed class MaelstromNode(
     /// <summary>Waits until nothing of the crashed process is left.</summary>
     public void WaitForEnd() => _process?.WaitForEnd();
 
-    private void OnMessage(NodeProcess sender, MaelstromMessage message)
+    private void OnMessage(MaelstromProcess sender, MaelstromMessage message)
     {
         if (_isDown || sender != _process)
         {
@@ -116,7 +116,7 @@ internal sealed class MaelstromNode(
         }
     }
 
-    private void OnInitAnswer(NodeProcess sender, MaelstromMessage message)
+    private void OnInitAnswer(MaelstromProcess sender, MaelstromMessage message)
     {
         if (message.Type != "init_ok")
         {
@@ -129,7 +129,7 @@ internal sealed class MaelstromNode(
         }
     }
 
-    private void OnEnd(NodeProcess process, string reason)
+    private void OnEnd(MaelstromProcess process, string reason)
     {
         if (!_isDown && process == _process)
         {

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// <summary>Runs nodes that speak Maelstrom's protocol in real time, with faults and clients, and checks the answers.</summary>
 /// <remarks>
 /// <para>
-/// The way of a message from n1 to n2: n1 writes a line. The thread that reads from n1 (<see cref="NodeProcess"/>) makes a
+/// The way of a message from n1 to n2: n1 writes a line. The thread that reads from n1 (<see cref="MaelstromProcess"/>) makes a
 /// <see cref="MaelstromMessage"/> of it and enters <see cref="RealTimeEvents"/>, where one thing happens at a time.
 /// <see cref="MaelstromNetwork"/> finds the receiver, and the <see cref="NetworkLink"/> loses the message, delays it, or hands it to n2, whose
 /// second thread writes the line.

@@ -6,7 +6,7 @@ internal static class StepReasons
     extension(TraceStep step)
     {
         /// <summary>The reason of a node's remark.</summary>
-        public TraceReason Reason => step.Cause ?? (step.Why is { } why ? ReleasedText.ReasonOfStep(why) : TraceReason.None);
+        public TraceReason Reason => step.Cause ?? (step.Why is { } why ? StoredTraceText.ReasonOfStep(why) : TraceReason.None);
 
         public NetworkNote Network => RecordedNotes.NetworkNoteOf(step.Why);
 

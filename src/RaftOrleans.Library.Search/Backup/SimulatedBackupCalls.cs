@@ -61,7 +61,7 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
     });
 
     private Task<T> CallAsync<T>(string group, Func<GroupControl, Task<T>> call) =>
-        _kept.Group(group).Control.CallAsync(new SiloProcess(null, caller), 3 * CallTimeout, call);
+        _kept.Group(group).Control.CallAsync(new SimulatedSiloProcess(null, caller), 3 * CallTimeout, call);
 
     private Task<T> CallAsync<T>(Host? from, KeptSilo to, TimeSpan timeout, Func<BackupSilo, Task<T>> call) => _kept.Calls.CallAsync(
         from is null ? caller : Silos,

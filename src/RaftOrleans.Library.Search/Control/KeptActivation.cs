@@ -16,7 +16,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
     /// <summary>Stands for the process that opens the disk or runs.</summary>
     private object? _process;
 
-    public KeptActivation(KeptGroup group, KeptNode node, SiloProcess host)
+    public KeptActivation(KeptGroup group, KeptNode node, SimulatedSiloProcess host)
     {
         (_group, _node, Host, _run) = (group, node, host, group.Cluster.Run);
         _rules = _run.Duties(LifecycleRules.Correct);
@@ -24,7 +24,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
         Donor = new StateDonor(BesideAsync, After, PieceBytes);
     }
 
-    public SiloProcess Host { get; }
+    public SimulatedSiloProcess Host { get; }
 
     public NodeLifecycle<GroupRecord> Life { get; }
 

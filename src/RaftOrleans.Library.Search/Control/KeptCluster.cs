@@ -18,7 +18,7 @@ internal sealed class KeptCluster
     public KeptCluster(ApplicationWorld run)
     {
         (Run, Rules) = (run, run.Duties(KeeperRules.Correct));
-        (Calls, Keeper, Outside) = (new SimulatedCalls(this), SimulatedKeeper.Of(this), new SiloProcess(null, new SimulatedProcess(run.World, number: 0)));
+        (Calls, Keeper, Outside) = (new SimulatedCalls(this), SimulatedKeeper.Of(this), new SimulatedSiloProcess(null, new SimulatedProcess(run.World, number: 0)));
         _waker = new GroupWaker(group => Group(group).Control.CallAsync(Outside, SimulatedCalls.NodeTimeout, static control => control.WakeAsync()));
         run.Spawn(async () =>
         {
@@ -44,7 +44,7 @@ internal sealed class KeptCluster
     public SimulatedGrain<Roster, KeeperLoop> Keeper { get; }
 
     /// <summary>The process of the operator.</summary>
-    public SiloProcess Outside { get; }
+    public SimulatedSiloProcess Outside { get; }
 
     /// <summary>Called before a fault or its end reaches the nodes.</summary>
     public Action? Applying { get; set; }
@@ -136,7 +136,7 @@ internal sealed class KeptCluster
 
     /// <summary>Asks the keeper, and then each silo at a moment of its own.</summary>
     /// <param name="from">Null for the operator.</param>
-    public async Task<ClusterView> SurveyAsync(SiloProcess? from = null)
+    public async Task<ClusterView> SurveyAsync(SimulatedSiloProcess? from = null)
     {
         from ??= Outside;
         string[] groups = [.. Founders is null ? [] : new[] { ClusterView.Founders }, .. Groups.Select(static group => group.Name)];

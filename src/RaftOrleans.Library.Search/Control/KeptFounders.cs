@@ -79,7 +79,7 @@ internal sealed class KeptFounders
         return report with { Nodes = [.. report.Nodes, .. seat], CanTakeSeat = founder is { HasStarted: true, Founding.IsFree: true } };
     }
 
-    public Task RepairSeatAsync(SiloProcess from, NodeRepair repair)
+    public Task RepairSeatAsync(SimulatedSiloProcess from, NodeRepair repair)
     {
         KeptSilo silo = _cluster.Find(repair.To);
         return _cluster.Calls.CallAsync(from, silo.Process, SeatTimeout, async () =>

@@ -9,8 +9,8 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     /// <summary>Orleans counts a silo as active for so long after its end.</summary>
     private static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(1.5);
 
-    private readonly List<SiloProcess> _parts = [];
-    private SiloProcess? _process;
+    private readonly List<SimulatedSiloProcess> _parts = [];
+    private SimulatedSiloProcess? _process;
 
     public int Number => number;
 
@@ -75,14 +75,14 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     public bool IsActive => IsUp || run.Now - DownSince < LostAfter;
 
     /// <summary>The process that takes the calls to its nodes; a dead one while it is down.</summary>
-    public SiloProcess Process => _process is null || (_process.IsDead && IsUp) ? _process = NewPart() : _process;
+    public SimulatedSiloProcess Process => _process is null || (_process.IsDead && IsUp) ? _process = NewPart() : _process;
 
     public bool CanRun(KeptGroup group) => !LacksMachine || group.Stored.Group!.StateMachine != KeptCluster.OwnMachine;
 
     /// <summary>Starts something that stops and freezes with the silo, and can also end alone.</summary>
-    public SiloProcess NewPart()
+    public SimulatedSiloProcess NewPart()
     {
-        SiloProcess part = new(this, new SimulatedProcess(run.World, FirstNumber + number));
+        SimulatedSiloProcess part = new(this, new SimulatedProcess(run.World, FirstNumber + number));
         _parts.Add(part);
         Follow();
         return part;
@@ -112,7 +112,7 @@ internal enum Reception
 
 /// <summary>A caller or callee in a <see cref="KeptCluster"/>.</summary>
 /// <param name="silo">Null for a caller outside, which reaches all silos.</param>
-internal sealed class SiloProcess(KeptSilo? silo, SimulatedProcess process)
+internal sealed class SimulatedSiloProcess(KeptSilo? silo, SimulatedProcess process)
 {
     private readonly TaskCompletionSource _ended = new();
 

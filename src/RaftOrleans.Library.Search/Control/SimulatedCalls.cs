@@ -74,7 +74,7 @@ internal sealed class SimulatedCalls(KeptCluster cluster)
     }
 
     /// <summary>Runs an effect in another process. A frozen one runs it when it continues, and the call fails as soon as that process ends.</summary>
-    public Task<T> CallAsync<T>(SiloProcess from, SiloProcess to, TimeSpan timeout, Func<Task<T>> effect)
+    public Task<T> CallAsync<T>(SimulatedSiloProcess from, SimulatedSiloProcess to, TimeSpan timeout, Func<Task<T>> effect)
     {
         return CallAsync(from.Process, timeout, UnlessEndedAsync, () => from.Silo is null || !cluster.IsCut(from.Silo, to.Silo!));
 

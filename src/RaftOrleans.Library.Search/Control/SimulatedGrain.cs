@@ -21,7 +21,7 @@ internal sealed class SimulatedGrain<TRecord, TGrain>(
     /// <summary>The activation that gets the calls, if it runs on a silo.</summary>
     public TGrain? On(KeptSilo silo) => _current is { Host.IsDead: false } current && current.Host.Silo == silo ? current.Grain : null;
 
-    public async Task<T> CallAsync<T>(SiloProcess from, TimeSpan timeout, Func<TGrain, Task<T>> call)
+    public async Task<T> CallAsync<T>(SimulatedSiloProcess from, TimeSpan timeout, Func<TGrain, Task<T>> call)
     {
         if (_current is not { Host.IsDead: false } && _cluster.Silos.FindAll(static silo => silo is { HasJoined: true, Answers: true }) is [_, ..] silos)
         {
@@ -50,13 +50,13 @@ internal sealed class SimulatedGrain<TRecord, TGrain>(
 
     private async Task<TGrain> StartAsync(Activation activation) => activation.Grain = await activate(activation, await activation.ReadAsync());
 
-    internal sealed class Activation(SimulatedGrain<TRecord, TGrain> grain, SiloProcess host)
+    internal sealed class Activation(SimulatedGrain<TRecord, TGrain> grain, SimulatedSiloProcess host)
     {
         private const string Overtaken = "another activation has written the record";
 
         private long _revision;
 
-        public SiloProcess Host => host;
+        public SimulatedSiloProcess Host => host;
 
         public Task<TGrain>? Starting { get; set; }
 

@@ -3,7 +3,7 @@ namespace RaftOrleans.Library.Search;
 /// <summary>Gives the library's <see cref="MajorityHandover"/> a simulated network and clock, and keeps its warnings.</summary>
 internal sealed class SimulatedHandover(KeptCluster cluster, KeptSilo silo, List<string> warnings) : IHandoverProcess
 {
-    private readonly SiloProcess _process = silo.NewPart();
+    private readonly SimulatedSiloProcess _process = silo.NewPart();
 
     public TimeProvider Time => _process.Process.Time;
 

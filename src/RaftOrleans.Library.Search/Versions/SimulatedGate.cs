@@ -90,5 +90,6 @@ internal sealed class SimulatedGate : IGateProcess
         await _process.DelayAsync(_process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
     }
 
-    public Task<ClusterView> SurveyAsync(CancellationToken cancellationToken) => _cluster.SurveyAsync(new SiloProcess(Silo, _process));
+    public Task<ClusterView> SurveyAsync(CancellationToken cancellationToken) =>
+        _cluster.SurveyAsync(new SimulatedSiloProcess(Silo, _process));
 }

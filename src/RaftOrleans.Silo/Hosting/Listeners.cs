@@ -80,7 +80,7 @@ internal sealed class Listeners
 }
 
 /// <summary>Other programs use the ports that the host wants.</summary>
-internal sealed class AddressInUseError(string message) : HostException(Silo.ExitCode.AddressInUse, message)
+internal sealed class AddressInUseError(string message) : HostException(SiloExitCode.AddressInUse, message)
 {
     public AddressInUseError(IReadOnlyList<HostPort> ports)
         : this(string.Join(Environment.NewLine, ports.Select(port => $"{port.EndPoint} ({port.Purpose}) is in use; {port.Remedy}")))

@@ -29,7 +29,7 @@ internal static class SiloProgram
         catch (Exception exception)
         {
             await ComplainAsync(exception.Message);
-            return ExitCode.Failed;
+            return SiloExitCode.Failed;
         }
 
         Task ComplainAsync(params string[] messages) => PrintAsync("error", messages);

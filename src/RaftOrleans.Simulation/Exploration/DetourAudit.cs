@@ -29,7 +29,7 @@ internal sealed class DetourAudit(ExploredNodes nodes, StepGraph graph, Cancella
         return untrue is null ? null : $"{node.Id} {step.Input}, and sends {untrue.Message} without a reason";
     }
 
-    private static bool IsTrue(Message sent, NodeState node, Message? taken) => sent.Term == node.Term && sent switch
+    private static bool IsTrue(Message sent, ExploredNode node, Message? taken) => sent.Term == node.Term && sent switch
     {
         RequestVote => node.Disk.HardState.VotedFor == node.Id,
         RequestVoteReply { IsGranted: true } => node.Disk.HardState.VotedFor == sent.To,
@@ -43,7 +43,7 @@ internal sealed class DetourAudit(ExploredNodes nodes, StepGraph graph, Cancella
     private static LogPosition EndOf(AppendEntries append) => append.Entries.IsEmpty ? append.Previous : append.Entries.Span[^1].Position;
 
     /// <summary>Whether a state has nothing that is not in one of two others.</summary>
-    private static bool AddsNothing(NodeState state, NodeState one, NodeState other) =>
+    private static bool AddsNothing(ExploredNode state, ExploredNode one, ExploredNode other) =>
         (state.HasRoleOf(one) || state.HasRoleOf(other)) && (state.HasLogOf(one) || state.HasLogOf(other))
         && (state.KnowsNoMoreThan(one) || state.KnowsNoMoreThan(other));
 
@@ -81,14 +81,14 @@ internal sealed class DetourAudit(ExploredNodes nodes, StepGraph graph, Cancella
                 continue;
             }
 
-            NodeState node = omission.Node;
+            ExploredNode node = omission.Node;
             NodeStep step = nodes.Receive(node, omission.Message);
             if (WhyUntrue(step) is { } doubt)
             {
                 return doubt;
             }
 
-            NodeState instead = omission.Substitute is null ? node : nodes.Receive(node, omission.Substitute).To ?? node;
+            ExploredNode instead = omission.Substitute is null ? node : nodes.Receive(node, omission.Substitute).To ?? node;
             if (!AddsNothing(step.To!, node, instead))
             {
                 return $"{node.Id} changes when it {step.Input} as {node.Role} in term {node.Term}";
@@ -141,7 +141,7 @@ internal sealed class DetourAudit(ExploredNodes nodes, StepGraph graph, Cancella
 /// <summary>A message that the search has removed from those that may reach a node.</summary>
 /// <param name="Substitute">The message that stands for it, or null.</param>
 /// <param name="MayCrash">Whether the node could still crash then.</param>
-internal readonly record struct Omission(NodeState Node, KnownMessage Message, KnownMessage? Substitute, bool MayCrash)
+internal readonly record struct Omission(ExploredNode Node, KnownMessage Message, KnownMessage? Substitute, bool MayCrash)
 {
     /// <summary>The numbers that tell it from others.</summary>
     public (int, int, int, bool) Key => (Node.Number, Message.Number, Substitute?.Number ?? -1, MayCrash);

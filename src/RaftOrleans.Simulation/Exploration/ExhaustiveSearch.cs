@@ -51,9 +51,10 @@ internal sealed class ExhaustiveSearch
             ExplorationBounds attempt = attempts.Dequeue();
             ExplorationReport report = new ExhaustiveSearch(attempt, watch, progress, cancellation).Run();
             doubt = report.Doubt ?? doubt;
-            if (report.Doubt is { Shortcut: not Shortcut.Content and var wrong })
+            if (report.Doubt is { Shortcut: not SearchShortcut.Content and var wrong })
             {
-                attempts = new([wrong == Shortcut.Detours ? attempt with { IsThorough = true } : attempt with { MergesRenamed = false }]);
+                attempts = new(
+                    [wrong == SearchShortcut.Detours ? attempt with { IsThorough = true } : attempt with { MergesRenamed = false }]);
             }
 
             bool isOpen = report.Ending switch

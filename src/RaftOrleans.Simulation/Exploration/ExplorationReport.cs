@@ -14,10 +14,10 @@ internal sealed record ExplorationReport(
 }
 
 /// <param name="Step">The step of a node that contradicts the shortcut, in words.</param>
-internal sealed record ExplorationDoubt(Shortcut Shortcut, string Step);
+internal sealed record ExplorationDoubt(SearchShortcut Shortcut, string Step);
 
 /// <summary>The ways in which a search saves states.</summary>
-internal enum Shortcut
+internal enum SearchShortcut
 {
     /// <summary>It skips orders that make no difference to a correct node.</summary>
     Detours,

@@ -48,7 +48,7 @@ internal sealed class ExploredGroup
         StepGraph graph = new(Nodes);
         if (_bounds.SkipsDetours && new DetourAudit(Nodes, graph, cancellation).FindDoubt() is { } step)
         {
-            return new ExplorationDoubt(Shortcut.Detours, step);
+            return new ExplorationDoubt(SearchShortcut.Detours, step);
         }
 
         return new SamenessAudit(_bounds, _renamings, graph, cancellation).FindDoubt();
@@ -79,7 +79,7 @@ internal sealed class ExploredGroup
     }
 
     /// <summary>A node in a state of the group.</summary>
-    public NodeState NodeOf(GroupState state, int place) => SitesOf(state)[state.Sites[place]].Node;
+    public ExploredNode NodeOf(GroupState state, int place) => SitesOf(state)[state.Sites[place]].Node;
 
     /// <summary>Finds all states that can follow.</summary>
     /// <param name="found">
@@ -134,7 +134,7 @@ internal sealed class ExploredGroup
     {
         steps?.Add(move.Step);
         Sites sites = SitesOf(state);
-        NodeState[] group = new NodeState[_bounds.Nodes];
+        ExploredNode[] group = new ExploredNode[_bounds.Nodes];
         for (int i = 0; i < group.Length; i++)
         {
             group[i] = sites[state.Sites[i]].Node;

@@ -6,7 +6,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renamings)
 {
     private readonly Pool<KnownMessage> _messages = new();
-    private readonly Pool<NodeState> _states = new();
+    private readonly Pool<ExploredNode> _states = new();
     private readonly ConcurrentDictionary<(int State, InputKind Kind, int Input), NodeStep> _steps = new();
     private readonly ConcurrentDictionary<(int, int, int, bool), Omission> _omissions = new();
     private int _lastStep;
@@ -20,23 +20,23 @@ internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renaming
     public void Note(Omission omission) => _omissions.TryAdd(omission.Key, omission);
 
     /// <summary>What the input of a step does in another state.</summary>
-    public NodeStep Repeat(NodeStep step, NodeState state) => Step(state, step.Input, step.InputNumber);
+    public NodeStep Repeat(NodeStep step, ExploredNode state) => Step(state, step.Input, step.InputNumber);
 
     /// <summary>The state of a node that has never run.</summary>
-    public NodeState Start(NodeId id)
+    public ExploredNode Start(NodeId id)
     {
         LiveNode live = new(bounds, id, PersistentState.Empty);
         GroupInvariants invariants = new(new AnyDisks());
         invariants.Started(live.Core, TimeSpan.Zero);
-        return Know(NodeState.Of(live, invariants.MemoryOf(id)!, null, default, renamings));
+        return Know(ExploredNode.Of(live, invariants.MemoryOf(id)!, null, default, renamings));
     }
 
     /// <summary>What a message does to a node.</summary>
-    public NodeStep Receive(NodeState state, KnownMessage message) =>
+    public NodeStep Receive(ExploredNode state, KnownMessage message) =>
         Step(state, new NodeInput(InputKind.Message, message.Message), message.Number);
 
     /// <summary>What another input does to a node.</summary>
-    public NodeStep Step(NodeState state, NodeInput input) => Step(state, input, input.Number);
+    public NodeStep Step(ExploredNode state, NodeInput input) => Step(state, input, input.Number);
 
     /// <summary>The one object for a message.</summary>
     public KnownMessage Know(Message message)
@@ -45,18 +45,18 @@ internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renaming
         return _messages.Get(fingerprints[0], number => new KnownMessage(message, fingerprints, number));
     }
 
-    private NodeState Know(NodeState state) => _states.Get(state.Fingerprints[0], number =>
+    private ExploredNode Know(ExploredNode state) => _states.Get(state.Fingerprints[0], number =>
     {
         state.Number = number;
         return state;
     });
 
-    private NodeStep Step(NodeState state, NodeInput input, int number) =>
+    private NodeStep Step(ExploredNode state, NodeInput input, int number) =>
         _steps.TryGetValue((state.Number, input.Kind, number), out NodeStep? known)
             ? known
             : _steps.GetOrAdd((state.Number, input.Kind, number), Take(state, input) with { InputNumber = number });
 
-    private NodeStep Take(NodeState state, NodeInput input)
+    private NodeStep Take(ExploredNode state, NodeInput input)
     {
         // Invariants without a past show whether a step concerns the group: if so, it leaves something in them or violates them.
         AnyDisks disks = new();
@@ -65,7 +65,7 @@ internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renaming
         LiveNode live = state.Revive(bounds);
         bool isWell = live.Take(input, invariants);
         NodeMemory memory = invariants.MemoryOf(state.Id)!;
-        NodeState? next = isWell ? Know(NodeState.Of(live, memory, state, input, renamings)) : null;
+        ExploredNode? next = isWell ? Know(ExploredNode.Of(live, memory, state, input, renamings)) : null;
         List<ContentFact> past = [];
         invariants.Describe(past);
         return new NodeStep(

@@ -24,7 +24,7 @@ internal sealed class Histories(ExplorationBounds bounds, Renamings renamings)
 
     /// <summary>Judges a step.</summary>
     /// <param name="group">All nodes before the step.</param>
-    public Verdict Judge(History past, NodeStep step, ReadOnlySpan<NodeState> group)
+    public Verdict Judge(History past, NodeStep step, ReadOnlySpan<ExploredNode> group)
     {
         if (step.IsPrivate)
         {
@@ -38,7 +38,7 @@ internal sealed class Histories(ExplorationBounds bounds, Renamings renamings)
         }
 
         UInt128 disks = 1;
-        foreach (NodeState node in group)
+        foreach (ExploredNode node in group)
         {
             disks = (disks << 24) + (UInt128)node.Number;
         }
@@ -46,12 +46,12 @@ internal sealed class Histories(ExplorationBounds bounds, Renamings renamings)
         return Judge(past, step, group, disks);
     }
 
-    private Verdict Judge(History past, NodeStep step, ReadOnlySpan<NodeState> group, UInt128 disks) =>
+    private Verdict Judge(History past, NodeStep step, ReadOnlySpan<ExploredNode> group, UInt128 disks) =>
         _verdicts.TryGetValue((past.Number, step.Number, disks), out Verdict? known)
             ? known
             : _verdicts.GetOrAdd((past.Number, step.Number, disks), Find(past, step, group));
 
-    private Verdict Find(History past, NodeStep step, ReadOnlySpan<NodeState> group)
+    private Verdict Find(History past, NodeStep step, ReadOnlySpan<ExploredNode> group)
     {
         LiveNode live = step.From.Revive(bounds);
         OtherDisks disks = new(group.ToArray()) { Own = live };
@@ -69,7 +69,7 @@ internal sealed class Histories(ExplorationBounds bounds, Renamings renamings)
         return _histories.Get(fingerprints[0], number => new History(invariants, fingerprints, number));
     }
 
-    private sealed class OtherDisks(NodeState[] group) : IDurableLogs
+    private sealed class OtherDisks(ExploredNode[] group) : IDurableLogs
     {
         public LiveNode? Own { get; init; }
 

@@ -18,7 +18,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nodes, bool mayCrash)
 {
     /// <summary>The fewest and simplest messages that can do the same. The node has answered them already.</summary>
-    public KnownMessage[] Reduce(NodeState node, KnownMessage[] inbox)
+    public KnownMessage[] Reduce(ExploredNode node, KnownMessage[] inbox)
     {
         List<KnownMessage> left = [];
         foreach (KnownMessage message in inbox)
@@ -56,7 +56,7 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
         return [.. needed];
     }
 
-    private Message? Reduce(NodeState node, Message message) => message switch
+    private Message? Reduce(ExploredNode node, Message message) => message switch
     {
         RequestVote or AppendEntries when message.Term < node.Term => Outdated(node, message),
         RequestVote when message.Term == node.Term && !node.Disk.HardState.VotedFor.IsNone => Outdated(node, message),
@@ -69,7 +69,7 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
         _ => null,
     };
 
-    private Message? Reduce(NodeState node, AppendEntries append)
+    private Message? Reduce(ExploredNode node, AppendEntries append)
     {
         // A follower commits no more than the message verifies, and a commit index only falls in a crash.
         long commit = Math.Min(append.LeaderCommit, append.Previous.Index + append.Entries.Length);
@@ -92,7 +92,7 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
         return commit == append.LeaderCommit ? append : With(append, append.Previous, append.Entries, commit);
     }
 
-    private static AppendEntriesReply? Reduce(NodeState leader, AppendEntriesReply reply)
+    private static AppendEntriesReply? Reduce(ExploredNode leader, AppendEntriesReply reply)
     {
         FollowerProgress follower = leader.ProgressOf(reply.From);
         bool isNews = follower.State == ProgressState.Replicate
@@ -102,7 +102,7 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
     }
 
     /// <summary>Whether another message in the same inbox does all that this one does.</summary>
-    private static bool IsCovered(NodeState node, Message message, Message other)
+    private static bool IsCovered(ExploredNode node, Message message, Message other)
     {
         if (other.From != message.From)
         {
@@ -126,7 +126,7 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
     }
 
     /// <summary>A request of a lower term; nothing in the last term, which the sender has learned from the first answer.</summary>
-    private RequestVote? Outdated(NodeState node, Message message) => node.Term == bounds.Terms
+    private RequestVote? Outdated(ExploredNode node, Message message) => node.Term == bounds.Terms
         ? null
         : new RequestVote(message.From, message.To, 0, message.From, LogPosition.Start, isPreVote: false, isForced: false);
 

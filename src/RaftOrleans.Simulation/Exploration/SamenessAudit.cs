@@ -27,8 +27,9 @@ internal sealed class SamenessAudit(ExplorationBounds bounds, Renamings renaming
                 {
                     string what = $"what {step.From.Id} does as {step.From.Role} when it {step.Input}";
                     return Repeats(step, past, renaming: 0)
-                        ? new ExplorationDoubt(Shortcut.Renaming, $"{what} depends on the names of the nodes")
-                        : new ExplorationDoubt(Shortcut.Content, $"{what} depends on a part of its past that the search does not see");
+                        ? new ExplorationDoubt(SearchShortcut.Renaming, $"{what} depends on the names of the nodes")
+                        : new ExplorationDoubt(
+                            SearchShortcut.Content, $"{what} depends on a part of its past that the search does not see");
                 }
             }
         }
@@ -37,7 +38,7 @@ internal sealed class SamenessAudit(ExplorationBounds bounds, Renamings renaming
     }
 
     /// <summary>Inputs that lead a new node to a state.</summary>
-    private NodeInput[] DrawPast(NodeState state)
+    private NodeInput[] DrawPast(ExploredNode state)
     {
         Stack<NodeInput> inputs = new();
         while (inputs.Count < DrawnSteps && graph.ChangesTo(state).Count() is > 0 and var ways)
@@ -60,7 +61,7 @@ internal sealed class SamenessAudit(ExplorationBounds bounds, Renamings renaming
 
         HardState promised = step.To!.Memory.Promised;
         promised = promised with { VotedFor = renamings.Rename(promised.VotedFor, renaming) };
-        NodeState after = NodeState.Of(live, step.To.Memory with { Promised = promised }, null, default, _unrenamed);
+        ExploredNode after = ExploredNode.Of(live, step.To.Memory with { Promised = promised }, null, default, _unrenamed);
         IEnumerable<Message> sent = live.Sent.Take(step.To == step.From ? live.Answers : live.Sent.Count);
         return after.Fingerprints[0] == step.To.Fingerprints[renaming]
             && sent.Select(message => _unrenamed.Of(ContentFact.Of(message))[0]).Distinct().Order()

@@ -7,7 +7,7 @@ namespace RaftOrleans.Simulation;
 /// A message stays after its delivery, because the network may duplicate it. A lost message is one that is never delivered. So no step
 /// takes a message away, and nothing is lost if a message is there earlier than it could be.
 /// </remarks>
-internal sealed record Site(NodeState Node, KnownMessage[] Inbox, UInt128[] Fingerprints, int Number)
+internal sealed record Site(ExploredNode Node, KnownMessage[] Inbox, UInt128[] Fingerprints, int Number)
 {
     /// <summary>Everything that can happen to the node next; null until the search asks.</summary>
     public SiteMove[]? Moves { get; set; }
@@ -55,7 +55,7 @@ internal sealed class Sites(ExplorationBounds bounds, ExploredNodes nodes, bool 
             .Select(step => Move(site, step)),
     ];
 
-    private IEnumerable<NodeInput> OtherInputs(NodeState node)
+    private IEnumerable<NodeInput> OtherInputs(ExploredNode node)
     {
         if (node.Role != Role.Leader && node.Term < bounds.Terms)
         {
@@ -95,7 +95,7 @@ internal sealed class Sites(ExplorationBounds bounds, ExploredNodes nodes, bool 
     }
 
     /// <summary>The site of a node, which at once answers those messages that do not change it.</summary>
-    private (Site Next, KnownMessage[] Answers) With(NodeState node, KnownMessage[] inbox, KnownMessage[] unanswered)
+    private (Site Next, KnownMessage[] Answers) With(ExploredNode node, KnownMessage[] inbox, KnownMessage[] unanswered)
     {
         KnownMessage[] answers = !bounds.AnswersAtOnce
             ? []
@@ -107,7 +107,7 @@ internal sealed class Sites(ExplorationBounds bounds, ExploredNodes nodes, bool 
         return (Know(node, _effects?.Reduce(node, inbox) ?? inbox), answers);
     }
 
-    private Site Know(NodeState node, KnownMessage[] inbox)
+    private Site Know(ExploredNode node, KnownMessage[] inbox)
     {
         UInt128[] fingerprints = [.. node.Fingerprints];
         foreach (KnownMessage message in inbox)

@@ -22,8 +22,8 @@ internal sealed class StepGraph
     public bool Has(NodeStep step) => step.Number <= _lastStep;
 
     /// <summary>The steps that leave a state.</summary>
-    public IEnumerable<NodeStep> ChangesOf(NodeState state) => _from[state.Number];
+    public IEnumerable<NodeStep> ChangesOf(ExploredNode state) => _from[state.Number];
 
     /// <summary>The steps that lead to a state from another one.</summary>
-    public IEnumerable<NodeStep> ChangesTo(NodeState state) => _to[state.Number];
+    public IEnumerable<NodeStep> ChangesTo(ExploredNode state) => _to[state.Number];
 }

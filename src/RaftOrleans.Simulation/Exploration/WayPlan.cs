@@ -7,7 +7,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class WayPlan
 {
     private readonly ExploredNodes _nodes;
-    private readonly NodeState[] _now;
+    private readonly ExploredNode[] _now;
     private readonly Dictionary<KnownMessage, int> _senders = []; // the step that sent each message first
     private readonly List<KnownMessage> _sent = [];
     private readonly List<(NodeId Node, NodeInput Input, KnownMessage? Message, bool IsNeeded)> _steps = [];

@@ -16,7 +16,7 @@ internal sealed record DiskAccount(long Live, IReadOnlyList<KeptItem> SetAside)
         string stores = StateEngines.DirectoryOf(data, log);
         IEnumerable<FileInfo> segments = new DirectoryInfo(data).EnumerateFiles()
             .Where(static file => SegmentStart.NumberOf(file.Name) is not null);
-        return new DiskAccount(Directory.Exists(stores) ? BytesIn(stores) + BytesOf(segments) : 0, KeptFiles.DirectoriesIn(data, log));
+        return new DiskAccount(Directory.Exists(stores) ? BytesIn(stores) + BytesOf(segments) : 0, SetAsideFiles.DirectoriesIn(data, log));
     }
 
     public static long BytesIn(string directory) =>

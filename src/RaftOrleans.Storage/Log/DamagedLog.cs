@@ -60,7 +60,7 @@ internal static class DamagedLog
         }
 
         // A killed process may have left the mark unsynchronised. The move begins with a sync.
-        KeptFiles.MoveLog(files, DirectoryName);
+        SetAsideFiles.MoveLog(files, DirectoryName);
         files.Delete(MarkName);
         files.SyncNames();
     }

@@ -14,7 +14,7 @@ namespace RaftOrleans.Storage;
 /// <param name="Durable">The number up to which all frames were durable when it was written; 0 for none.</param>
 /// <param name="FirstSegment">The number of the first file that still counts.</param>
 /// <param name="Checksum">CRC-32C of the content with its padding.</param>
-internal readonly record struct FrameHeader(FrameKind Kind, int Length, long Sequence, long Durable, int FirstSegment, uint Checksum)
+internal readonly record struct FrameHeader(LogFrameKind Kind, int Length, long Sequence, long Durable, int FirstSegment, uint Checksum)
 {
     public const int Size = 40;
 
@@ -52,7 +52,7 @@ internal readonly record struct FrameHeader(FrameKind Kind, int Length, long Seq
         }
 
         header = new FrameHeader(
-            (FrameKind)BinaryPrimitives.ReadInt32LittleEndian(bytes[32..]),
+            (LogFrameKind)BinaryPrimitives.ReadInt32LittleEndian(bytes[32..]),
             BinaryPrimitives.ReadInt32LittleEndian(bytes[4..]),
             BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]),
             BinaryPrimitives.ReadInt64LittleEndian(bytes[16..]),
@@ -68,7 +68,7 @@ internal readonly record struct FrameHeader(FrameKind Kind, int Length, long Seq
         FrameSize <= bytes.Length && Consensus.Checksum.Compute(bytes.Slice(Size, Padded(Length))) == Checksum;
 }
 
-internal enum FrameKind : byte
+internal enum LogFrameKind : byte
 {
     /// <summary>The first frame of a file: which file of which log it is.</summary>
     Start = 1,
@@ -100,7 +100,7 @@ internal sealed class FrameWriter : IBufferWriter<byte>
     public Span<byte> At(int position, int length) => _bytes.AsSpan(position, length);
 
     /// <summary>Completes the frame and starts the next one. The result is valid until the next byte is written.</summary>
-    public ReadOnlySpan<byte> Complete(FrameKind kind, long sequence, long durable, int firstSegment)
+    public ReadOnlySpan<byte> Complete(LogFrameKind kind, long sequence, long durable, int firstSegment)
     {
         int length = _length - FrameHeader.Size;
         Ensure(FrameHeader.Alignment);
@@ -173,7 +173,7 @@ internal readonly record struct SegmentStart(Guid Log, int Number, long Previous
     /// <summary>Reads the first frame of a segment or of <see cref="LogEnd"/>. Returns null if it is damaged.</summary>
     /// <exception cref="StorageDamagedException">The format is unknown.</exception>
     public static SegmentStart? Find(ReadOnlySpan<byte> file, string name, out FrameHeader header) =>
-        FrameHeader.TryRead(file, out header) && header.Kind == FrameKind.Start && header.IsWhole(file)
+        FrameHeader.TryRead(file, out header) && header.Kind == LogFrameKind.Start && header.IsWhole(file)
             ? Read(file.Slice(FrameHeader.Size, header.Length), name)
             : null;
 
@@ -214,7 +214,7 @@ internal static class LogEnd
     {
         FrameWriter frame = new();
         new SegmentStart(log, segment, PreviousLength: files.Opening, 0).Write(frame);
-        files.Replace(Name, TemporaryName, file => file.Write(0, frame.Complete(FrameKind.Start, sequence, sequence, segment)));
+        files.Replace(Name, TemporaryName, file => file.Write(0, frame.Complete(LogFrameKind.Start, sequence, sequence, segment)));
     }
 
     /// <summary>The <see cref="IStorageFiles.Opening"/> that has written the file. It stands in a field that earlier versions ignore here.</summary>

@@ -194,7 +194,7 @@ internal sealed class LogRecovery
             ReadOnlyMemory<byte> rest = bytes.AsMemory((int)offset);
             bool isFirst = LastSequence == 0 && offset == 0;
             if (!FrameHeader.TryRead(rest.Span, out FrameHeader header) || !header.IsWhole(rest.Span)
-                || (!isFirst && header.Sequence != LastSequence + 1) || (header.Kind == FrameKind.Start) != (offset == 0))
+                || (!isFirst && header.Sequence != LastSequence + 1) || (header.Kind == LogFrameKind.Start) != (offset == 0))
             {
                 ThrowIfDamaged(number, offset, bytes, isLast);
                 TornBytes = Math.Max(0, rest.Span.LastIndexOfAnyExcept((byte)0) + 1);
@@ -214,13 +214,13 @@ internal sealed class LogRecovery
     {
         switch (header.Kind)
         {
-            case FrameKind.Start:
+            case LogFrameKind.Start:
                 Begin(SegmentStart.Read(content.Span, At(number)), number);
                 break;
-            case FrameKind.Changes:
+            case LogFrameKind.Changes:
                 ReadChanges(content, number, offset);
                 break;
-            case FrameKind.Mark when content.IsEmpty:
+            case LogFrameKind.Mark when content.IsEmpty:
                 break;
             default:
                 throw Newer(number, offset, $"it is of kind {(int)header.Kind}");

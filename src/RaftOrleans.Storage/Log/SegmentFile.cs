@@ -26,7 +26,7 @@ internal sealed record SegmentFile(int Number, long FramesEnd, long MinLength)
         for (long offset = 0; offset < FramesEnd;)
         {
             file.ReadExactly(chunk.AsSpan(0, FrameHeader.Size));
-            if (!FrameHeader.TryRead(chunk, out FrameHeader header) || (offset == 0 ? header.Kind != FrameKind.Start : header.Sequence != sequence + 1))
+            if (!FrameHeader.TryRead(chunk, out FrameHeader header) || (offset == 0 ? header.Kind != LogFrameKind.Start : header.Sequence != sequence + 1))
             {
                 throw Damaged(files, offset, "a frame cannot be read");
             }

@@ -77,7 +77,7 @@ internal sealed partial class SegmentedLog
         {
             // If files are missing at the next opening, the log must show that they were deleted on purpose.
             _firstSegment = FirstNeeded;
-            Write(_small, FrameKind.Mark);
+            Write(_small, LogFrameKind.Mark);
             Sync();
             foreach (int number in _closed.Keys.TakeWhile(number => number < _firstSegment).ToList())
             {

@@ -40,7 +40,7 @@ internal sealed partial class SegmentedLog
         bool hasRoom = _offset + FrameHeader.Size <= _length;
         if (hasRoom)
         {
-            Write(_small, FrameKind.Mark);
+            Write(_small, LogFrameKind.Mark);
         }
 
         return hasRoom;

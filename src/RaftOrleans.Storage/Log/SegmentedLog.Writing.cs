@@ -121,14 +121,14 @@ internal sealed partial class SegmentedLog
             Roll(_frame.Size);
         }
 
-        Write(_frame, FrameKind.Changes);
+        Write(_frame, LogFrameKind.Changes);
         _lastChange = _sequence;
         _changeFrames++;
         _abandoned.AddRange(_stagedAbandoned);
         _stagedAbandoned.Clear();
     }
 
-    private void Write(FrameWriter frame, FrameKind kind)
+    private void Write(FrameWriter frame, LogFrameKind kind)
     {
         ReadOnlySpan<byte> bytes = frame.Complete(kind, _sequence + 1, _durable, _firstSegment);
         _file.Write(_offset, bytes);
@@ -186,7 +186,7 @@ internal sealed partial class SegmentedLog
         _file = _files.Open(SegmentStart.NameOf(_segment));
         (_offset, _changeFrames) = (0, 0);
         new SegmentStart(_log, _segment, previousLength, _length).Write(_small);
-        Write(_small, FrameKind.Start);
+        Write(_small, LogFrameKind.Start);
     }
 
     private void TakeNext(long length)

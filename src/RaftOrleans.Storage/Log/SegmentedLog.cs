@@ -168,7 +168,7 @@ internal sealed partial class SegmentedLog : IDisposable
     {
         if (!IsVouched)
         {
-            Write(_small, FrameKind.Mark);
+            Write(_small, LogFrameKind.Mark);
         }
     }
 

@@ -116,11 +116,11 @@ internal sealed class LogSalvage(Func<string, Stream> open, List<string> damages
             NoteGap($"{header.Sequence - _sequence - 1} frame(s) are missing or cannot be read");
         }
 
-        _firstFrame ??= (segment, header.Kind == FrameKind.Start);
+        _firstFrame ??= (segment, header.Kind == LogFrameKind.Start);
         (_sequence, _firstNeeded) = (header.Sequence, Math.Max(_firstNeeded, header.FirstSegment));
         try
         {
-            foreach (StreamChange change in header.Kind == FrameKind.Start ? [] : StreamChangeCodec.ReadAll(content))
+            foreach (StreamChange change in header.Kind == LogFrameKind.Start ? [] : StreamChangeCodec.ReadAll(content))
             {
                 Apply(change);
             }

@@ -27,7 +27,7 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
     private static readonly TimeSpan DebuggedRest = TimeSpan.FromSeconds(5);
 
     private readonly Random _seeds = new(seed);
-    private readonly int[] _open = new int[silos.Count + FaultPlan.MaxJoins];
+    private readonly int[] _open = new int[silos.Count + SiloFaultPlan.MaxJoins];
     private int _begun;
     private int _succeeded;
     private int _failed;

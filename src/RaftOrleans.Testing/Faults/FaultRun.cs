@@ -44,8 +44,8 @@ internal sealed class FaultRun
         await _silos.RecoverAsync(cancellation);
         bool hasCopies = _silos.Hosts.Founders >= 3
             && _silos[0].Services.GetServices<GroupSpecification>().All(static group => group.Nodes >= 3);
-        FaultPlan plan = new(_seed, _silos.Count, hasCopies ? kinds : kinds & ~RaftTestFaults.Wipe);
-        PlannedFault[] opening = plan.DrawOpening(rounds);
+        SiloFaultPlan plan = new(_seed, _silos.Count, hasCopies ? kinds : kinds & ~RaftTestFaults.Wipe);
+        PlannedSiloFault[] opening = plan.DrawOpening(rounds);
         _silos.Hosts.Log.Warned = AddWarning;
         int round = 0;
         try
@@ -114,7 +114,7 @@ internal sealed class FaultRun
             _callers.Pace = Pace.Slow;
 
             // As long as a fault, so that the first check sees as many calls as a later one.
-            await Task.Delay(FaultPlan.MinMilliseconds, cancellation);
+            await Task.Delay(SiloFaultPlan.MinMilliseconds, cancellation);
             await WaitForSuccessesAsync("", cancellation);
         }
     }
@@ -123,7 +123,7 @@ internal sealed class FaultRun
     /// Whether only calls in flight through other silos meet the fault. Few outcomes are then unknown, and each of those blunts all
     /// later checks: a call that has counted twice hides behind one that may have counted.
     /// </param>
-    private async Task WorkAsync(PlannedFault[] faults, bool isOpening, CancellationToken cancellation)
+    private async Task WorkAsync(PlannedSiloFault[] faults, bool isOpening, CancellationToken cancellation)
     {
         if (Array.Exists(faults, static fault => fault.Kind == RaftTestFaults.Wipe))
         {
@@ -141,7 +141,7 @@ internal sealed class FaultRun
                 await AvoidAsync(_silos[faults[0].Silos[0]], cancellation);
             }
 
-            foreach ((int place, PlannedFault fault) in faults.Index())
+            foreach ((int place, PlannedSiloFault fault) in faults.Index())
             {
                 if (place == faults.Length - 1)
                 {
@@ -176,7 +176,7 @@ internal sealed class FaultRun
                 return;
             }
 
-            PlannedFault kill = FaultPlan.KillOf(victim.Number);
+            PlannedSiloFault kill = SiloFaultPlan.KillOf(victim.Number);
             await InjectAsync(kill).WaitAsync(cancellation);
             await Task.Delay(kill.Milliseconds, cancellation);
             late.Release();
@@ -255,7 +255,7 @@ internal sealed class FaultRun
     }
 
     /// <summary>A fault may have to wait for the end of another one, as a start does for a majority. The recovery waits for all.</summary>
-    private async Task InjectAsync(PlannedFault fault)
+    private async Task InjectAsync(PlannedSiloFault fault)
     {
         _code.AddRange([fault.Code, $"await Task.Delay({fault.Milliseconds});"]);
         _timeline.AddStep("fault", fault.Code);

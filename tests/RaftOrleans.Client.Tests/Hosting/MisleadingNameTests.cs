@@ -10,7 +10,7 @@ public sealed partial class MisleadingNameTests(GrainHost host)
 {
     private const string Key = "<key>";
 
-    private static readonly string[] FilesWithMessages = ["Diagnoses", "LabEvents", "Refusals", "ReleasedText", "TraceReason"];
+    private static readonly string[] FilesWithMessages = ["Diagnoses", "LabEvents", "Refusals", "StoredTraceText", "TraceReason"];
 
     private static readonly string[] Phrases =
     [

@@ -35,7 +35,7 @@ public sealed class ReasonTests
     public void The_words_of_a_stored_trace_give_the_same_reasons()
     {
         Assert.Equal(Enum.GetValues<TraceCode>(), Reasons.Select(static one => one.Reason.Code));
-        Assert.All(Reasons, static one => Assert.Equal(one.Reason, ReleasedText.ReasonOfStep(one.Released)));
+        Assert.All(Reasons, static one => Assert.Equal(one.Reason, StoredTraceText.ReasonOfStep(one.Released)));
     }
 
     [Fact]

@@ -86,14 +86,14 @@ public class ExploredGroupTests
     }
 
     /// <summary>The same text for all groups that differ in names alone.</summary>
-    private static string Describe(NodeState[] nodes)
+    private static string Describe(ExploredNode[] nodes)
     {
         int[][] renamings = [[0, 1, 2, 3], [0, 1, 3, 2], [0, 2, 1, 3], [0, 2, 3, 1], [0, 3, 1, 2], [0, 3, 2, 1]];
         return renamings.Select(names => string.Join("; ", nodes.Select(node => Describe(node, names)).Order(StringComparer.Ordinal)))
             .Min(StringComparer.Ordinal)!;
     }
 
-    private static string Describe(NodeState node, int[] names) =>
+    private static string Describe(ExploredNode node, int[] names) =>
         $"n{names[node.Id.Number]} {node.Role} term {node.Term} vote {names[node.Disk.HardState.VotedFor.Number]} "
         + string.Join(',', node.Disk.Entries.Select(entry => $"{entry.Term}{entry.Kind}"));
 }

@@ -25,7 +25,7 @@ public class ShortcutTests
     {
         ExplorationReport report = ExhaustiveSearch.Run(Small with { Terms = 3, Rules = new CountsOldReplies() });
 
-        Assert.Equal(Shortcut.Detours, report.Doubt?.Shortcut);
+        Assert.Equal(SearchShortcut.Detours, report.Doubt?.Shortcut);
         Assert.True(report.Bounds.IsThorough);
     }
 
@@ -34,7 +34,7 @@ public class ShortcutTests
     {
         ExplorationReport report = ExhaustiveSearch.Run(Small with { Terms = 1, Rules = new DislikesThirdNode() });
 
-        Assert.Equal(Shortcut.Renaming, report.Doubt?.Shortcut);
+        Assert.Equal(SearchShortcut.Renaming, report.Doubt?.Shortcut);
         Assert.False(report.Bounds.MergesRenamed);
     }
 
@@ -44,7 +44,7 @@ public class ShortcutTests
         ExplorationReport report = ExhaustiveSearch.Run(Small with { Terms = 1, IsThorough = true, Rules = new GrowsTired() });
 
         Assert.Equal(ExplorationEnding.Inconclusive, report.Ending);
-        Assert.Equal(Shortcut.Content, report.Doubt?.Shortcut);
+        Assert.Equal(SearchShortcut.Content, report.Doubt?.Shortcut);
     }
 
     private sealed class CountsOldReplies : SafetyRules

@@ -90,7 +90,7 @@ public sealed class DamagedLogTests
         Assert.Contains("Move them away", Assert.Throws<IOException>(DamageAndOpen).Message, StringComparison.Ordinal);
         Assert.Equal(damaged, ((string[])["damaged-1", "damaged-2", "damaged"]).Select(name => File.ReadAllBytes(directory.At($"{name}/00000001.log"))));
 
-        KeptFiles.DeleteLog(directory.At("damaged-1"));
+        SetAsideFiles.DeleteLog(directory.At("damaged-1"));
         WriteAheadLog.Open(directory.Path, Small, replacesDamaged: true).Dispose();
         Assert.Equal(damaged[2], File.ReadAllBytes(directory.At("damaged-1/00000001.log")));
 
@@ -111,7 +111,7 @@ public sealed class DamagedLogTests
         FrameWriter frame = new();
         new SegmentStart(Guid.NewGuid(), 1, 0, Small.SegmentBytes).Write(frame);
         frame.At(FrameHeader.Size, 1)[0] = 99;
-        File.WriteAllBytes(directory.At("00000001.log"), [.. frame.Complete(FrameKind.Start, 1, 0, 1), .. new byte[Small.SegmentBytes]]);
+        File.WriteAllBytes(directory.At("00000001.log"), [.. frame.Complete(LogFrameKind.Start, 1, 0, 1), .. new byte[Small.SegmentBytes]]);
 
         StorageDamagedException refusal = Assert.Throws<StorageDamagedException>(() => WriteAheadLog.Open(directory.Path, Small, replacesDamaged: true));
 
@@ -127,7 +127,7 @@ public sealed class DamagedLogTests
         new SegmentStart(Guid.NewGuid(), 1, 0, Small.SegmentBytes).Write(start);
         changes.GetSpan(8)[..8].Fill(0xFF);
         changes.Advance(8);
-        byte[] bytes = [.. start.Complete(FrameKind.Start, 1, 0, 1), .. changes.Complete(FrameKind.Changes, 2, 1, 1), .. new byte[Small.SegmentBytes]];
+        byte[] bytes = [.. start.Complete(LogFrameKind.Start, 1, 0, 1), .. changes.Complete(LogFrameKind.Changes, 2, 1, 1), .. new byte[Small.SegmentBytes]];
         File.WriteAllBytes(directory.At("00000001.log"), bytes);
 
         StorageDamagedException refusal = Assert.Throws<StorageDamagedException>(() => WriteAheadLog.Open(directory.Path, Small, replacesDamaged: true));

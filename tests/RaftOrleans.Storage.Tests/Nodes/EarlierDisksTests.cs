@@ -32,9 +32,9 @@ public sealed class EarlierDisksTests : IDisposable
 
         // The disks that have lost their places go only if a command names them.
         Assert.Equal([2, 3], LogInspection.Of(_directory.Path).Nodes.Select(static disk => disk.Owner));
-        foreach (KeptItem kept in KeptFiles.List(_directory.Path))
+        foreach (KeptItem kept in SetAsideFiles.List(_directory.Path))
         {
-            await KeptFiles.DeleteAsync(_directory.Path, kept);
+            await SetAsideFiles.DeleteAsync(_directory.Path, kept);
         }
 
         Assert.Empty(LogInspection.Of(_directory.Path).Nodes);

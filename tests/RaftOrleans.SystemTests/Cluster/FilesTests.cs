@@ -68,7 +68,7 @@ public sealed class FilesTests : IDisposable
             $"--port 0 --node-ports off {Programs.FreeOrleansPorts} --Orleans:Name=silo-3 --data {Path.Combine(_directory, "silo-2")}",
             ClusterSettingsText.OnFiles(Shared));
 
-        Assert.Equal(ExitCode.WrongUsage, await wrong.ExitAsync());
+        Assert.Equal(SiloExitCode.WrongUsage, await wrong.ExitAsync());
         Assert.Contains("belongs to the silo 'silo-", wrong.Errors, StringComparison.Ordinal);
     }
 

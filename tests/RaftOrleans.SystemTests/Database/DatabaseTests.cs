@@ -23,7 +23,7 @@ public sealed class DatabaseTests
         await database.ExecuteAsync(OtherApplication);
         await using (TestProcess refused = Programs.StartFree(file: database.Settings()))
         {
-            Assert.Equal(ExitCode.Failed, await refused.ExitAsync());
+            Assert.Equal(SiloExitCode.Failed, await refused.ExitAsync());
             Assert.Contains("cause: It holds the tables of another Orleans application", refused.Errors, StringComparison.Ordinal);
             Assert.Contains("Search Path=raft_orleans", refused.Errors, StringComparison.Ordinal);
         }

@@ -58,7 +58,7 @@ public sealed class DamageTests : IDisposable
         Flip(log, offset: 50);
         await using TestProcess again = Start();
 
-        Assert.Equal(ExitCode.Failed, await again.ExitAsync());
+        Assert.Equal(SiloExitCode.Failed, await again.ExitAsync());
         Assert.Contains($"{log} is damaged at byte 0: ", again.Errors, StringComparison.Ordinal);
         Assert.Contains("docs/library/storage.md lists the remedies", again.Errors, StringComparison.Ordinal);
     }

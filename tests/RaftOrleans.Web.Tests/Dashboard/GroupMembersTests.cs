@@ -18,7 +18,7 @@ public sealed class GroupMembersTests
         NodeStatus[] removed = [.. status.Nodes.Where(node => !members.Contains(node.Id))];
         Assert.Equal(3, removed.Length);
         Assert.Contains(removed, static node => node.Role == Role.PreCandidate);
-        Assert.All(removed, node => Assert.Equal(("not a member", "learner"), (ClusterTexts.StateOf(node, members), NodeLook.ClassOf(node, members))));
+        Assert.All(removed, node => Assert.Equal(("not a member", "learner"), (ClusterTexts.StateOf(node, members), NodeAppearance.ClassOf(node, members))));
         Assert.Contains("Without it there is no majority", Hint(status), StringComparison.Ordinal);
 
         // Nobody leads any more who could tell.

@@ -11,7 +11,7 @@ internal static class PendingRecovery
         List<string> targets = [];
         if (pending.Exists)
         {
-            targets.Add(RecoveryFiles.NameAfter(pending.FullName, KeptFiles.BeforeRecovery));
+            targets.Add(RecoveryFiles.NameAfter(pending.FullName, SetAsideFiles.BeforeRecovery));
         }
 
         if (File.Exists(Path.Combine(old, DamagedLog.MarkName)))

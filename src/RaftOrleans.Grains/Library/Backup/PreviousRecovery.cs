@@ -33,10 +33,10 @@ internal sealed class PreviousRecovery(string data, string? preferred) : IDispos
     {
         foreach (string directory in named)
         {
-            foreach (string place in KeptFiles.LogsIn(directory).Append(directory))
+            foreach (string place in SetAsideFiles.LogsIn(directory).Append(directory))
             {
                 await NoteFormerClusterAsync(directory, Path.Combine(place, RecoveryFiles.ArchiveName));
-                await NoteFormerClusterAsync(directory, Path.Combine(place, KeptFiles.RestoredArchive));
+                await NoteFormerClusterAsync(directory, Path.Combine(place, SetAsideFiles.RestoredArchive));
             }
         }
 

@@ -88,11 +88,11 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
     private void ReadDirectories(string[] named, Func<string, Stream> open)
     {
         string[][] places = [.. named.Select(_earlier.LogOf).Select(PendingRecovery.PlacesOf).DistinctBy(static own => own[0])];
-        string[] aside = [.. named.SelectMany(KeptFiles.LogsIn)];
+        string[] aside = [.. named.SelectMany(SetAsideFiles.LogsIn)];
         foreach (string[] own in places)
         {
             _directories.Add(new(new DirectorySalvage(own, open), IsNamed: true, IsSetAside: aside.Intersect(named).Contains(own[0])));
-            if (_directories[^1].Files.IsEmpty && KeptFiles.LogsIn(own[0]).Length == 0)
+            if (_directories[^1].Files.IsEmpty && SetAsideFiles.LogsIn(own[0]).Length == 0)
             {
                 throw new LabException(LabFailure.Invalid, $"'{own[0]}' holds no log; name the directory of the setting Raft:Data");
             }

@@ -73,7 +73,7 @@ internal sealed partial class DamagedLogWatch(
 
                 if (cover == Cover.Yes)
                 {
-                    KeptFiles.DeleteLog(directory);
+                    SetAsideFiles.DeleteLog(directory);
                     LogDeleted(directory);
                     return;
                 }

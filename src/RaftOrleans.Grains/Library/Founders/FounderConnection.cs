@@ -46,7 +46,7 @@ internal sealed class FounderConnection : IDisposable
     public Task Ended { get; }
 
     /// <summary>Sends something, or loses it if the connection is over or too much waits.</summary>
-    public bool Send(FrameKind kind, ReadOnlyMemory<byte> bytes, long number = 0)
+    public bool Send(FounderFrameKind kind, ReadOnlyMemory<byte> bytes, long number = 0)
     {
         if (Interlocked.Add(ref _waitingBytes, bytes.Length) <= MaxWaitingBytes && _toSend.Writer.TryWrite(new Frame(kind, number, bytes)))
         {
@@ -66,7 +66,7 @@ internal sealed class FounderConnection : IDisposable
         _questions[number] = answer;
         try
         {
-            if (!Send(FrameKind.Question, question, number))
+            if (!Send(FounderFrameKind.Question, question, number))
             {
                 throw new IOException("the connection is closed");
             }
@@ -118,7 +118,7 @@ internal sealed class FounderConnection : IDisposable
         using PeriodicTimer timer = new(SignOfLife, _time);
         while (await timer.WaitForNextTickAsync(_stop.Token))
         {
-            Send(FrameKind.Alive, default);
+            Send(FounderFrameKind.Alive, default);
         }
     }
 
@@ -159,15 +159,15 @@ internal sealed class FounderConnection : IDisposable
             // Entries of a log keep slices of it, so it must be an array of its own.
             byte[] bytes = length == 0 ? [] : new byte[length];
             await FillAsync(bytes, silence);
-            Frame frame = new((FrameKind)header[4], BinaryPrimitives.ReadInt64LittleEndian(header.AsSpan(5)), bytes);
-            if (frame.Kind == FrameKind.Answer)
+            Frame frame = new((FounderFrameKind)header[4], BinaryPrimitives.ReadInt64LittleEndian(header.AsSpan(5)), bytes);
+            if (frame.Kind == FounderFrameKind.Answer)
             {
                 if (_questions.TryGetValue(frame.Number, out TaskCompletionSource<ReadOnlyMemory<byte>>? answer))
                 {
                     answer.TrySetResult(frame.Bytes);
                 }
             }
-            else if (frame.Kind != FrameKind.Alive)
+            else if (frame.Kind != FounderFrameKind.Alive)
             {
                 _received(this, frame);
             }
@@ -187,9 +187,9 @@ internal sealed class FounderConnection : IDisposable
 
 /// <summary>What goes over a connection at a time.</summary>
 /// <param name="Number">The number of a question, which its answer has too; of messages, the group to which they belong.</param>
-internal readonly record struct Frame(FrameKind Kind, long Number, ReadOnlyMemory<byte> Bytes);
+internal readonly record struct Frame(FounderFrameKind Kind, long Number, ReadOnlyMemory<byte> Bytes);
 
-internal enum FrameKind : byte
+internal enum FounderFrameKind : byte
 {
     /// <summary>Says that the end is there.</summary>
     Alive,

@@ -35,7 +35,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
         {
             System.Buffers.ArrayBufferWriter<byte> output = new(MessageBatch.EstimateSize(envelope.Messages));
             MessageBatch.Encode(envelope.Messages, output);
-            connection.Result.Send(FrameKind.Messages, output.WrittenMemory, group);
+            connection.Result.Send(FounderFrameKind.Messages, output.WrittenMemory, group);
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
         }
     }
 
-    private void OnReceived(FounderConnection connection, Frame frame) => seats.Learn(frame.Kind == FrameKind.Seats
+    private void OnReceived(FounderConnection connection, Frame frame) => seats.Learn(frame.Kind == FounderFrameKind.Seats
         ? FounderQuestion.Read<SeatTable>(frame.Bytes)
         : throw new InvalidDataException("a listener asks nothing"));
 

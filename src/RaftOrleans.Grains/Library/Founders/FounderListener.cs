@@ -93,7 +93,7 @@ internal sealed partial class FounderListener(
     {
         if (seats.Table is { IsEmpty: false } table)
         {
-            connection.Send(FrameKind.Seats, FounderQuestion.ToBytes(table));
+            connection.Send(FounderFrameKind.Seats, FounderQuestion.ToBytes(table));
         }
     }
 

@@ -300,7 +300,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     private void OnReceived(FounderConnection connection, Frame frame)
     {
-        if (frame.Kind == FrameKind.Messages)
+        if (frame.Kind == FounderFrameKind.Messages)
         {
             Message[] messages = MessageBatch.Decode(frame.Bytes);
             if (frame.Number == _group)
@@ -322,7 +322,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
     private async Task AnswerAsync(FounderConnection connection, long number, FounderQuestion question)
     {
         FounderAnswer answer = await AskAsync(question, _stop);
-        connection.Send(FrameKind.Answer, FounderQuestion.ToBytes(answer), number);
+        connection.Send(FounderFrameKind.Answer, FounderQuestion.ToBytes(answer), number);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "This silo takes the seat of the founding silo {Holder}, and listens on {Address}")]

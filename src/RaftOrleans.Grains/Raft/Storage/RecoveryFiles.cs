@@ -9,10 +9,10 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal static class RecoveryFiles
 {
-    public const string PendingName = KeptFiles.RecoveryPending;
-    public const string ArchiveName = KeptFiles.RecoveryArchive;
+    public const string PendingName = SetAsideFiles.RecoveryPending;
+    public const string ArchiveName = SetAsideFiles.RecoveryArchive;
 
-    private const string AsidePrefix = KeptFiles.BeforeRecovery;
+    private const string AsidePrefix = SetAsideFiles.BeforeRecovery;
     private const string TimeFormat = "yyyyMMdd'T'HHmmssfff'Z'";
 
     public static string? FindArchive(string directory) => Path.Combine(directory, ArchiveName) is var path && File.Exists(path) ? path : null;
@@ -23,7 +23,7 @@ internal static class RecoveryFiles
     /// <summary>The log from which the waiting archive was made; null if no recovery waits for the end of its restore.</summary>
     public static string? FindOldLog(string directory) =>
         (FindArchive(directory) is not null || IsMovingFailedStart(directory)) && FindLastAside(directory) is { } old
-            && !File.Exists(Path.Combine(old, KeptFiles.RestoredArchive))
+            && !File.Exists(Path.Combine(old, SetAsideFiles.RestoredArchive))
             ? old
             : null;
 
@@ -45,11 +45,11 @@ internal static class RecoveryFiles
     public static string SetLogAside(IStorageFiles files)
     {
         bool isFailedStart = IsFailedStart(files.Path);
-        string aside = NameAfter(Path.Combine(files.Path, PendingName), isFailedStart ? KeptFiles.FailedStart : AsidePrefix);
+        string aside = NameAfter(Path.Combine(files.Path, PendingName), isFailedStart ? SetAsideFiles.FailedStart : AsidePrefix);
 
         // The archive goes first, so that IsFailedStart never judges a part of a log.
         MoveArchive(files, aside);
-        KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
+        SetAsideFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
         DiskSync.Move(Path.Combine(files.Path, PendingName), Path.Combine(files.Path, ArchiveName));
         return FindOldLog(files.Path) ?? files.Path;
     }
@@ -59,21 +59,21 @@ internal static class RecoveryFiles
     public static string PutAway(string archive)
     {
         string directory = Path.GetDirectoryName(archive)!;
-        string kept = Path.Combine(FindOldLog(directory) ?? directory, KeptFiles.RestoredArchive);
+        string kept = Path.Combine(FindOldLog(directory) ?? directory, SetAsideFiles.RestoredArchive);
         DiskSync.Move(archive, kept);
         return kept;
     }
 
     /// <summary>The time for a new subdirectory. Their names give their order, also after the clock was set back.</summary>
     /// <remarks>Some file systems round a time to two seconds.</remarks>
-    public static DateTime NextTime(string directory, DateTime now) => KeptFiles.LogsIn(directory)
+    public static DateTime NextTime(string directory, DateTime now) => SetAsideFiles.LogsIn(directory)
         .Select(static path => DateTime.TryParseExact(
             path[(path.LastIndexOf('-') + 1)..], TimeFormat, CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out DateTime time) ? time.AddSeconds(2) : default)
         .Append(now).Max();
 
     private static bool IsMovingFailedStart(string directory) => Path.Combine(directory, PendingName) is var pending
-        && File.Exists(pending) && Directory.Exists(Path.Combine(directory, NameAfter(pending, KeptFiles.FailedStart)));
+        && File.Exists(pending) && Directory.Exists(Path.Combine(directory, NameAfter(pending, SetAsideFiles.FailedStart)));
 
     private static string? FindLastAside(string directory) =>
         Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal);

@@ -43,8 +43,8 @@ public sealed class FaultPairTests(ITestOutputHelper output)
             homes[group] = [.. (await silos.Group(group).GetStatusAsync()).Nodes.Select(silos.SiloOf)];
         }
 
-        List<(PlannedFault Fault, Task Done)> injected = [];
-        foreach (PlannedFault fault in Draw(count, one, other))
+        List<(PlannedSiloFault Fault, Task Done)> injected = [];
+        foreach (PlannedSiloFault fault in Draw(count, one, other))
         {
             output.WriteLine($"{fault.Code} await Task.Delay({fault.Milliseconds});");
             injected.Add((fault, fault.Inject(silos)));
@@ -58,13 +58,14 @@ public sealed class FaultPairTests(ITestOutputHelper output)
         await RequireServiceAsync(silos, homes);
     }
 
-    private static PlannedFault[] Draw(int silos, RaftTestFaults one, RaftTestFaults other) => Enumerable
+    private static PlannedSiloFault[] Draw(int silos, RaftTestFaults one, RaftTestFaults other) => Enumerable
         .Range(((int)one * 1_000) + (int)other, 1_000)
-        .Select(seed => new Testing.FaultPlan(seed, silos, one | other).DrawRound())
+        .Select(seed => new Testing.SiloFaultPlan(seed, silos, one | other).DrawRound())
         .First(round => round.Select(static fault => fault.Kind).Order().SequenceEqual([one, other]));
 
     /// <summary>Orleans admits a silo only if it reaches all others, and a majority of the founders must run.</summary>
-    private static bool CanComplete(RaftTestSilos silos, PlannedFault fault) => fault.Kind is RaftTestFaults.Restart or RaftTestFaults.Join
+    private static bool CanComplete(RaftTestSilos silos, PlannedSiloFault fault) =>
+        fault.Kind is RaftTestFaults.Restart or RaftTestFaults.Join
         && (fault.Silos is [var restarted] ? restarted : silos.Count - 1) is var starting
         && silos.All(silo => silos.Hosts.Network.AreLinked(starting, silo.Number));
 

@@ -86,14 +86,14 @@ public sealed class PreviousRecoveryTests
         string aside = await SmallCluster.RecoverAsync(cluster.Data);
         await cluster.ServeAsync();
 
-        KeptItem[] kept = KeptFiles.List(cluster.Data);
+        KeptItem[] kept = SetAsideFiles.List(cluster.Data);
         foreach (KeptItem item in kept)
         {
-            await KeptFiles.DeleteAsync(cluster.Data, item);
+            await SetAsideFiles.DeleteAsync(cluster.Data, item);
         }
 
         Assert.Equal(["damaged", Path.GetFileName(aside)], kept.Select(static item => item.Name));
-        Assert.Empty(KeptFiles.List(cluster.Data));
+        Assert.Empty(SetAsideFiles.List(cluster.Data));
         await cluster.ServeAsync();
     }
 

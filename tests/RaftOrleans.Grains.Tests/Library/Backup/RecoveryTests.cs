@@ -186,7 +186,7 @@ public sealed class RecoveryTests : IDisposable
         await cluster.WriteAsync(2);
         await cluster.StopAsync();
 
-        File.Copy(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(data, KeptFiles.RecoveryArchive));
+        File.Copy(Path.Combine(aside, SetAsideFiles.RestoredArchive), Path.Combine(data, SetAsideFiles.RecoveryArchive));
         await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
 
         await cluster.StartAsync();

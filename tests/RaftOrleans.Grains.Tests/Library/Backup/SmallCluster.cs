@@ -23,7 +23,7 @@ internal sealed class SmallCluster(int founders = 0) : FoundedCluster(founders, 
 
     /// <summary>Makes a finished restore look unfinished.</summary>
     public static void PutArchiveBack(string data, string aside) =>
-        File.Move(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(data, KeptFiles.RecoveryArchive));
+        File.Move(Path.Combine(aside, SetAsideFiles.RestoredArchive), Path.Combine(data, SetAsideFiles.RecoveryArchive));
 
     public static async Task RequireWritesAsync(string backup, int writes)
     {

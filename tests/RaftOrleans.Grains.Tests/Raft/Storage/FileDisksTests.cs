@@ -155,7 +155,7 @@ public sealed class FileDisksTests : IDisposable
         Assert.True((await Assert.ThrowsAsync<StorageDamagedException>(silo.Of(Node, 0, life: 7).OpenAsync)).IsMissing);
 
         Assert.Empty((await silo.Of(Node, 1, life: 7).OpenAsync()).Entries);
-        Assert.Equal($"kept@1@{Node}", Assert.Single(KeptFiles.List(_logs[0].Path)).Name);
+        Assert.Equal($"kept@1@{Node}", Assert.Single(SetAsideFiles.List(_logs[0].Path)).Name);
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class FileDisksTests : IDisposable
         }
 
         Assert.Equal([0, 1, 2, 3, 4], LogInspection.Of(_logs[0].Path).Nodes.Select(static disk => disk.Owner).Order());
-        Assert.Equal($"kept@1@{Node}", Assert.Single(KeptFiles.List(_logs[0].Path)).Name);
+        Assert.Equal($"kept@1@{Node}", Assert.Single(SetAsideFiles.List(_logs[0].Path)).Name);
     }
 
     [Fact]

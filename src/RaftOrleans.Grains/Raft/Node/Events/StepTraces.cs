@@ -26,7 +26,7 @@ internal sealed class StepTraces
     public StepTrace Of(string group) => _traces.GetOrAdd(group, static _ => new StepTrace());
 
     /// <summary>Sinks are code of the application, and run in the turn of a node.</summary>
-    private static Action<TraceStep> Guard(Action<TraceStep> sink) => step => Listeners.Call((sink, step), static call => call.sink(call.step));
+    private static Action<TraceStep> Guard(Action<TraceStep> sink) => step => TelemetryListeners.Call((sink, step), static call => call.sink(call.step));
 
     private sealed class Following(StepSinks sinks, Action<TraceStep> sink) : IDisposable
     {

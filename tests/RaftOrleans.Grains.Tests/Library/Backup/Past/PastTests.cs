@@ -330,7 +330,7 @@ public sealed class PastTests(ITestOutputHelper output)
     {
         await UntilComparedAsync(past, damaged);
         await past.Silos.StopAsync();
-        Assert.Contains(KeptFiles.List(past.Directories[0]), static item => item is { Name: "damaged", Bytes: > 0 });
+        Assert.Contains(SetAsideFiles.List(past.Directories[0]), static item => item is { Name: "damaged", Bytes: > 0 });
 
         RaftRecovery present = await RaftRecovery.PlanAsync(past.Directories, past.Shared);
         present.CloseFiles();

@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 /// <summary>One process of a node, from its start to its end. A thread reads its messages, and another writes those to it.</summary>
 [UnsupportedOSPlatform("browser")]
 [SuppressMessage("Design", "CA1001", Justification = "The queue creates no handle of the system.")]
-internal sealed class NodeProcess
+internal sealed class MaelstromProcess
 {
     /// <summary>Messages that wait for a process that does not read them; further ones are lost.</summary>
     private const int MostWaiting = 10_000;
@@ -22,8 +22,8 @@ internal sealed class NodeProcess
     private readonly ChildProgram _program;
     private readonly BlockingCollection<ReadOnlyMemory<byte>> _waiting = new(MostWaiting);
     private readonly Thread _reader;
-    private readonly Action<NodeProcess, MaelstromMessage> _onMessage;
-    private readonly Action<NodeProcess, string> _onEnd;
+    private readonly Action<MaelstromProcess, MaelstromMessage> _onMessage;
+    private readonly Action<MaelstromProcess, string> _onEnd;
     private long _second = Stopwatch.GetTimestamp();
     private int _messagesInSecond;
     private volatile bool _isKilled;
@@ -31,7 +31,8 @@ internal sealed class NodeProcess
     /// <param name="program">The process, which ends with this object.</param>
     /// <param name="onMessage">Gets each message, on a thread of its own.</param>
     /// <param name="onEnd">Gets the reason why there will be no more messages, unless it is <see cref="Kill"/>.</param>
-    public NodeProcess(ChildProgram program, Action<NodeProcess, MaelstromMessage> onMessage, Action<NodeProcess, string> onEnd)
+    public MaelstromProcess(
+        ChildProgram program, Action<MaelstromProcess, MaelstromMessage> onMessage, Action<MaelstromProcess, string> onEnd)
     {
         _program = program;
         _onMessage = onMessage;

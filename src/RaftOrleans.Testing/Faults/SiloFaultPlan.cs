@@ -2,7 +2,7 @@ namespace RaftOrleans.Testing;
 
 /// <summary>One fault of a round. <paramref name="Code"/> does the same as <paramref name="Inject"/>.</summary>
 /// <param name="Silos">The silos whose process it ends or stalls.</param>
-internal sealed record PlannedFault(RaftTestFaults Kind, int[] Silos, string Code, Func<RaftTestSilos, Task> Inject)
+internal sealed record PlannedSiloFault(RaftTestFaults Kind, int[] Silos, string Code, Func<RaftTestSilos, Task> Inject)
 {
     /// <summary>The time until the next fault, or until the end of the round.</summary>
     public int Milliseconds { get; init; }
@@ -10,7 +10,7 @@ internal sealed record PlannedFault(RaftTestFaults Kind, int[] Silos, string Cod
 
 /// <summary>Draws the faults of a run from its seed. They do not depend on what happens in the run.</summary>
 /// <remarks>It deals the kinds like cards, so that a short run has them all.</remarks>
-internal sealed class FaultPlan
+internal sealed class SiloFaultPlan
 {
     public const int MaxJoins = 2;
     public const int MinMilliseconds = 500;
@@ -26,7 +26,7 @@ internal sealed class FaultPlan
     private int _silos;
 
     /// <exception cref="ArgumentException">No kind is possible with so few silos.</exception>
-    public FaultPlan(int seed, int silos, RaftTestFaults faults)
+    public SiloFaultPlan(int seed, int silos, RaftTestFaults faults)
     {
         (_random, _silos, _maxSilos) = (new Random(seed), silos, Math.Min(silos + MaxJoins, TestSetup.MaxSilos));
         _kinds = [.. Enum.GetValues<RaftTestFaults>()
@@ -39,14 +39,14 @@ internal sealed class FaultPlan
         }
     }
 
-    public static PlannedFault KillOf(int victim) =>
+    public static PlannedSiloFault KillOf(int victim) =>
         new(RaftTestFaults.Kill, [victim], $"_ = silos.KillAsync(silos[{victim}]);", silos => silos.KillAsync(silos[victim]))
         {
             Milliseconds = MinMilliseconds,
         };
 
     /// <summary>The single crashes with which a run begins, on one silo after another.</summary>
-    public PlannedFault[] DrawOpening(int rounds)
+    public PlannedSiloFault[] DrawOpening(int rounds)
     {
         RaftTestFaults[] crashes = [.. _kinds.Intersect([RaftTestFaults.Kill, RaftTestFaults.Restart])];
         int count = crashes.Length > 0 && _silos > 1 ? Math.Min(rounds / 3, MaxOpeningRounds) : 0;
@@ -56,9 +56,9 @@ internal sealed class FaultPlan
     }
 
     /// <returns>One fault or two; none if only joins are allowed, and they are used up.</returns>
-    public PlannedFault[] DrawRound()
+    public PlannedSiloFault[] DrawRound()
     {
-        List<PlannedFault> round = [];
+        List<PlannedSiloFault> round = [];
         for (int count = _random.Next(3) == 0 ? 1 : 2; round.Count < count && Deal(round) is { } kind;)
         {
             int[] spared = [.. Enumerable.Range(0, _silos).Except(round.SelectMany(static fault => fault.Silos))];
@@ -80,7 +80,7 @@ internal sealed class FaultPlan
 
     private int DrawTime(bool isLast) => isLast ? _random.Next(MinMilliseconds, MaxMilliseconds) : _random.Next(MaxGapMilliseconds);
 
-    private RaftTestFaults? Deal(List<PlannedFault> round)
+    private RaftTestFaults? Deal(List<PlannedSiloFault> round)
     {
         if (!_deck.Exists(kind => Fits(kind, round)))
         {
@@ -94,14 +94,14 @@ internal sealed class FaultPlan
     }
 
     /// <summary>Two wipes could take the last copy. Every second fault needs a silo that the first has left alone.</summary>
-    private bool Fits(RaftTestFaults kind, List<PlannedFault> round) => (round.Count == 0 || _silos > 1) && kind switch
+    private bool Fits(RaftTestFaults kind, List<PlannedSiloFault> round) => (round.Count == 0 || _silos > 1) && kind switch
     {
         RaftTestFaults.Join => _silos < _maxSilos && round.TrueForAll(fault => fault.Kind != kind),
         RaftTestFaults.Wipe => round.TrueForAll(fault => fault.Kind != kind),
         _ => true,
     };
 
-    private PlannedFault Draw(RaftTestFaults kind, int victim)
+    private PlannedSiloFault Draw(RaftTestFaults kind, int victim)
     {
         int[] all = [.. Enumerable.Range(0, _silos)];
         _random.Shuffle(all);
@@ -122,10 +122,10 @@ internal sealed class FaultPlan
             _ => OfLink("DropConnections", "", silos => silos.DropConnections([silos[from]], [silos[to]])),
         };
 
-        PlannedFault OfProcess(string method, Func<RaftTestSilos, RaftTestSilo, Task> inject) =>
+        PlannedSiloFault OfProcess(string method, Func<RaftTestSilos, RaftTestSilo, Task> inject) =>
             new(kind, [victim], $"_ = silos.{method}(silos[{victim}]);", silos => inject(silos, silos[victim]));
 
-        PlannedFault OfLink(string method, string more, Action<RaftTestSilos> inject) =>
+        PlannedSiloFault OfLink(string method, string more, Action<RaftTestSilos> inject) =>
             new(kind, [], $"silos.{method}({ListOf(from)}, {ListOf(to)}{more});", silos =>
             {
                 inject(silos);

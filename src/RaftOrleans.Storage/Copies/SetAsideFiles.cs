@@ -5,7 +5,7 @@ namespace RaftOrleans.Storage;
 internal sealed record KeptItem(string Name, long Bytes, string Reason);
 
 /// <summary>What the product has set aside in a data directory, and keeps until a command names it.</summary>
-internal static class KeptFiles
+internal static class SetAsideFiles
 {
     public const string BeforeRecovery = "before-recovery-";
     public const string FailedStart = "failed-start-";

@@ -5,14 +5,14 @@ namespace RaftOrleans.Simulation;
 /// contain it.
 /// </summary>
 /// <remarks>A <see cref="RaftNode"/> cannot be copied, so the inputs since its last start make it again.</remarks>
-internal sealed class NodeState
+internal sealed class ExploredNode
 {
-    private readonly NodeState? _before;
+    private readonly ExploredNode? _before;
     private readonly NodeInput _input;
     private readonly FollowerProgress[] _followers;
     private readonly NodeId[] _votes;
 
-    private NodeState(NodeState? before, NodeInput input, LiveNode live, NodeMemory memory, UInt128[] fingerprints)
+    private ExploredNode(ExploredNode? before, NodeInput input, LiveNode live, NodeMemory memory, UInt128[] fingerprints)
     {
         _before = before;
         _input = input;
@@ -58,35 +58,35 @@ internal sealed class NodeState
     public IEnumerable<NodeInput> FirstPast => _before is null ? [] : _before.FirstPast.Append(_input);
 
     /// <summary>The state of a node after a step, or at its first start.</summary>
-    public static NodeState Of(LiveNode live, NodeMemory memory, NodeState? before, NodeInput input, Renamings renamings)
+    public static ExploredNode Of(LiveNode live, NodeMemory memory, ExploredNode? before, NodeInput input, Renamings renamings)
     {
         List<ContentFact> facts = [new(ContentKind.Promise, memory.Promised.VotedFor, NodeId.None, memory.Promised.Term)];
         live.Core.Describe(facts);
         live.Disk.Describe(facts);
-        return new NodeState(before, input, live, memory, renamings.Of(live.Core.Id, facts));
+        return new ExploredNode(before, input, live, memory, renamings.Of(live.Core.Id, facts));
     }
 
     /// <summary>What a leader knows of a follower.</summary>
     public FollowerProgress ProgressOf(NodeId follower) => Array.Find(_followers, progress => progress.Id == follower);
 
     /// <summary>Whether another state of this node has the same role, term, vote and log.</summary>
-    public bool IsSameButForKnowledge(NodeState other) => HasRoleOf(other) && HasLogOf(other);
+    public bool IsSameButForKnowledge(ExploredNode other) => HasRoleOf(other) && HasLogOf(other);
 
     /// <summary>Whether another state of this node has the same role, term and vote.</summary>
-    public bool HasRoleOf(NodeState other) => Role == other.Role && Term == other.Term && Disk.HardState == other.Disk.HardState;
+    public bool HasRoleOf(ExploredNode other) => Role == other.Role && Term == other.Term && Disk.HardState == other.Disk.HardState;
 
-    public bool HasLogOf(NodeState other) => Disk.Entries.Count == other.Disk.Entries.Count
+    public bool HasLogOf(ExploredNode other) => Disk.Entries.Count == other.Disk.Entries.Count
         && Disk.Entries.Zip(other.Disk.Entries).All(pair => pair.First.Position == pair.Second.Position);
 
     /// <summary>Whether another state of this node has at least its commit index, its votes and its acknowledgements.</summary>
-    public bool KnowsNoMoreThan(NodeState other) => CommitIndex <= other.CommitIndex && Array.TrueForAll(_votes, other._votes.Contains)
+    public bool KnowsNoMoreThan(ExploredNode other) => CommitIndex <= other.CommitIndex && Array.TrueForAll(_votes, other._votes.Contains)
         && Array.TrueForAll(_followers, follower => follower.MatchIndex <= other.ProgressOf(follower.Id).MatchIndex);
 
     /// <summary>Makes the node again.</summary>
     public LiveNode Revive(ExplorationBounds bounds)
     {
         Stack<NodeInput> inputs = new();
-        NodeState first = this;
+        ExploredNode first = this;
         while (first._before is { } before && !first._input.IsStart)
         {
             inputs.Push(first._input);
@@ -107,7 +107,7 @@ internal sealed class NodeState
 /// <param name="To">The state after it; null if the node has failed.</param>
 /// <param name="Sent">The messages that it sends, each once.</param>
 /// <param name="IsPrivate">Whether no property depends on the rest of the group, and none is violated.</param>
-internal sealed record NodeStep(NodeState From, NodeInput Input, NodeState? To, KnownMessage[] Sent, bool IsPrivate, int Number)
+internal sealed record NodeStep(ExploredNode From, NodeInput Input, ExploredNode? To, KnownMessage[] Sent, bool IsPrivate, int Number)
 {
     /// <summary>Tells the input from others of its kind.</summary>
     public int InputNumber { get; init; }

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace RaftOrleans.Testing.Tests;
 
-public sealed class FaultPlanTests
+public sealed class SiloFaultPlanTests
 {
     private static readonly RaftTestFaults[] Kinds = [.. Enum.GetValues<RaftTestFaults>().Where(static kind => int.IsPow2((int)kind))];
 
@@ -24,7 +24,7 @@ public sealed class FaultPlanTests
         HashSet<RaftTestFaults> pairs = [];
         for (int seed = 0; seed < 200; seed++)
         {
-            PlannedFault[][] rounds = Draw(seed, silos: 3);
+            PlannedSiloFault[][] rounds = Draw(seed, silos: 3);
             Assert.Equal(Kinds, rounds.SelectMany(static round => round).Take(10).Select(static fault => fault.Kind).Order());
             pairs.UnionWith(rounds.Where(static round => round.Length == 2).Select(static round => round[0].Kind | round[1].Kind));
         }
@@ -42,7 +42,7 @@ public sealed class FaultPlanTests
         for (int seed = 0; seed < 200; seed++)
         {
             int silos = first;
-            foreach (PlannedFault[] round in Draw(seed, first))
+            foreach (PlannedSiloFault[] round in Draw(seed, first))
             {
                 int[] ended = [.. round.SelectMany(static fault => fault.Silos)];
                 Assert.InRange(round.Length, 1, 2);
@@ -63,20 +63,20 @@ public sealed class FaultPlanTests
     [InlineData(10, 1, RaftTestFaults.All, 0)]
     [InlineData(10, 3, RaftTestFaults.Split, 0)]
     public void A_run_opens_with_crashes_of_different_silos(int rounds, int silos, RaftTestFaults kinds, int crashes) => Assert.Equal(
-        crashes, new FaultPlan(1, silos, kinds).DrawOpening(rounds).SelectMany(static fault => fault.Silos).Distinct().Count());
+        crashes, new SiloFaultPlan(1, silos, kinds).DrawOpening(rounds).SelectMany(static fault => fault.Silos).Distinct().Count());
 
     [Fact]
     public void Kinds_that_the_silos_do_not_allow_are_refused()
     {
-        Assert.Throws<ArgumentException>(static () => new FaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Wipe));
-        Assert.Equal(RaftTestFaults.Cut, new FaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Cut).DrawRound()[0].Kind);
+        Assert.Throws<ArgumentException>(static () => new SiloFaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Wipe));
+        Assert.Equal(RaftTestFaults.Cut, new SiloFaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Cut).DrawRound()[0].Kind);
     }
 
     [Fact]
     [Tier(Tier.Gate)]
     public void The_printed_code_of_every_kind_compiles()
     {
-        PlannedFault[] faults = [.. Draw(seed: 1, silos: 5).SelectMany(static round => round)];
+        PlannedSiloFault[] faults = [.. Draw(seed: 1, silos: 5).SelectMany(static round => round)];
         string body = string.Concat(faults.Select(static fault => fault.Code));
         string[] libraries = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator);
         string[] needed = ["System.Private.CoreLib.dll", "System.Runtime.dll", "RaftOrleans.Testing.dll"];
@@ -91,9 +91,9 @@ public sealed class FaultPlanTests
         Assert.Empty(pasted.GetDiagnostics());
     }
 
-    private static PlannedFault[][] Draw(int seed, int silos)
+    private static PlannedSiloFault[][] Draw(int seed, int silos)
     {
-        FaultPlan plan = new(seed, silos, RaftTestFaults.All);
+        SiloFaultPlan plan = new(seed, silos, RaftTestFaults.All);
         return [.. Enumerable.Range(0, 12).Select(_ => plan.DrawRound())];
     }
 }

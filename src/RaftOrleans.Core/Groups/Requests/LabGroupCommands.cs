@@ -1,7 +1,7 @@
 namespace RaftOrleans.Core;
 
 /// <summary>Sends commands of any state machine, and says what became of commands and reads.</summary>
-internal static class GroupCommands
+internal static class LabGroupCommands
 {
     /// <summary>Sends a command, in or without a session, and waits until it is applied or the time is over.</summary>
     /// <param name="command">The state machine's command.</param>

@@ -7,7 +7,7 @@ namespace RaftOrleans.Core;
 /// Reads the reasons in stored traces, which have words but no fields. Its phrases are those of the releases, so they do not follow a
 /// rewording.
 /// </summary>
-internal static partial class ReleasedText
+internal static partial class StoredTraceText
 {
     private const string PreVote = "PreVote";
     private const string NodePattern = @"(node |n)?[0-9.]+";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Silo;
 
 /// <summary>The exit codes of the program. Scripts rely on the numbers.</summary>
-internal static class ExitCode
+internal static class SiloExitCode
 {
     public const int Failed = 1;
 
@@ -20,7 +20,7 @@ internal abstract class HostException(int exitCode, string message) : Exception(
 /// <summary>The settings or the command line are wrong.</summary>
 /// <param name="errors">All that is wrong, a line each.</param>
 internal sealed class SettingsException(params IReadOnlyList<string> errors)
-    : HostException(Silo.ExitCode.WrongUsage, string.Join(Environment.NewLine, errors))
+    : HostException(SiloExitCode.WrongUsage, string.Join(Environment.NewLine, errors))
 {
     public IReadOnlyList<string> Errors => errors;
 }
