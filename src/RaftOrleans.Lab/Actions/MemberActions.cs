@@ -52,27 +52,16 @@ internal static class MemberActions
     {
         await RequireLeaderAsync(lab, group, "the members stay as they are", cancellation);
         MemberResult? result = null;
-        LabException? refusal = null;
-        await lab.WaitUntilAsync(TryAsync, LabGroupSessions.DefaultWithin, cancellation);
-        return result ?? throw refusal!;
+        await MembershipRetry.RunAsync(lab, group, JoinAsync, [LabFailure.Conflict], LabGroupSessions.DefaultWithin, cancellation);
+        return result!;
 
-        async Task<bool> TryAsync()
+        async Task JoinAsync(Membership members)
         {
-            Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
             NodeId[] lost = [.. EarlierSelves(members, node)];
             MembershipChange change =
                 lost is [] ? new() { Voters = [node] } : ReplacedNode.ChangeFor(members, node) with { Removed = [.. lost] };
-            try
-            {
-                result = await group.ChangeMembersAsync(lab, change, within: null, PromotionWait, cancellation);
-                result = lost is [] ? result : result with { Done = $"{result.Done}, which also removes the wiped {Names(lost)}" };
-            }
-            catch (LabException refused) when (refused.Reason == LabFailure.Conflict)
-            {
-                refusal = refused;
-            }
-
-            return result is not null;
+            MemberResult joined = await group.ChangeMembersAsync(lab, change, within: null, PromotionWait, cancellation);
+            result = lost is [] ? joined : joined with { Done = $"{joined.Done}, which also removes the wiped {Names(lost)}" };
         }
     }
 

@@ -134,34 +134,16 @@ internal static class ReplacedNode
         return new MembershipChange { Removed = [.. former], Voters = votes ? [next] : [], Learners = votes ? [] : [next] };
     }
 
-    /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>
-    /// <remarks>The control of a silo makes the same change by itself, unless it runs an earlier version. The earlier incarnation is then no longer found.</remarks>
-    private static async Task ChangeAsync(
-        ILab lab, ILabGroup group, NodeId next, Func<TimeSpan> left, CancellationToken cancellation)
+    /// <remarks>
+    /// The control of a silo makes the same change by itself, unless it runs an earlier version. The earlier incarnation is then no longer
+    /// found.
+    /// </remarks>
+    private static Task ChangeAsync(ILab lab, ILabGroup group, NodeId next, Func<TimeSpan> left, CancellationToken cancellation)
     {
-        LabException? refusal = null;
-        bool isDone = await lab.WaitUntilAsync(
-            async () =>
-            {
-                Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
-                try
-                {
-                    await (members.Contains(next) ? Task.CompletedTask
-                        : group.ChangeMembershipAsync(ChangeFor(members, next), left(), cancellation));
-                    return true;
-                }
-                catch (LabException refused) when (refused.Reason is LabFailure.Conflict or LabFailure.NotFound)
-                {
-                    refusal = refused;
-                    return false;
-                }
-            },
-            left(),
-            cancellation);
-        if (!isDone)
-        {
-            throw refusal ?? new LabException(LabFailure.TimedOut, "the membership was not changed in time");
-        }
+        return MembershipRetry.RunAsync(lab, group, JoinAsync, [LabFailure.Conflict, LabFailure.NotFound], left(), cancellation);
+
+        Task JoinAsync(Membership members) =>
+            members.Contains(next) ? Task.CompletedTask : group.ChangeMembershipAsync(ChangeFor(members, next), left(), cancellation);
     }
 
     /// <exception cref="LabException">The node is no member, or the others cannot continue without it.</exception>
