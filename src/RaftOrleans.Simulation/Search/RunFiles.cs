@@ -39,17 +39,20 @@ internal static class RunFiles
 internal static class KnownRuns
 {
     /// <summary>The run of a broken rule.</summary>
-    /// <returns>The run; null where the program was shipped without it, or its file is none of a run.</returns>
-    public static FailingRun? Find(BrokenRule rule)
+    /// <param name="directory">Where the runs lie; null for beside the program.</param>
+    /// <returns>The run; null where the program was shipped without it.</returns>
+    /// <exception cref="LabException">Its file is corrupt.</exception>
+    public static FailingRun? Find(BrokenRule rule, string? directory = null)
     {
-        string path = Path.Combine(AppContext.BaseDirectory, KillTableDocument.RunsDirectory, KillTableDocument.FileName(rule));
+        directory ??= Path.Combine(AppContext.BaseDirectory, KillTableDocument.RunsDirectory);
+        string path = Path.Combine(directory, KillTableDocument.FileName(rule));
         try
         {
             return File.Exists(path) ? FailingRun.Parse(File.ReadAllText(path)) : null;
         }
-        catch (LabException)
+        catch (LabException failure)
         {
-            return null;
+            throw new LabException(failure.Reason, Diagnostic.Because($"the shipped run {path} is corrupt", failure.Message), failure);
         }
     }
 }
