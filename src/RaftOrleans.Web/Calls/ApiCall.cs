@@ -96,7 +96,7 @@ internal sealed class ApiCall : IDisposable
     public async Task<NodeId?> ViaAsync() =>
         NamesNode ? (await NodeRoutes.RunningAsync(this)).Id
         : Query.Text("node") is { } text
-            ? Selection.Parse("node", text).ResolveOne(await StatusAsync(), Random, node => node.Health == NodeHealth.Running)
+            ? RequestChoices.Parse("node", text).ResolveOne(await StatusAsync(), Random, node => node.Health == NodeHealth.Running)
             : null;
 
     public Task<NetworkStatus> NetworkAsync() => Group.GetNetworkAsync(Ended);

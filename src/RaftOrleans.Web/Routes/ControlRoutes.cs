@@ -77,7 +77,7 @@ internal static class ControlRoutes
         Add(routes, name, summary, async call =>
         {
             TRequest request = await call.BodyAsync<TRequest>();
-            IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", request.Node);
+            IReadOnlyList<NodeSelector> selectors = RequestChoices.ParseList("node", request.Node);
             T change = read(request);
             IReadOnlyList<NodeId> nodes = selectors.Resolve(await call.StatusAsync(), call.Random, fits);
             await SeveralNodes.ChangeAsync(nodes, node => act(call.Group, node, change, call.Ended));
@@ -86,9 +86,9 @@ internal static class ControlRoutes
 
     private static async Task<IResult> RestartAsync(ApiCall call)
     {
-        IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
+        IReadOnlyList<NodeSelector> selectors = RequestChoices.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
         GroupStatus before = await call.StatusAsync();
-        IReadOnlyList<NodeId> nodes = selectors.Select(Selection.ForRepair).ToArray().Resolve(before, call.Random);
+        IReadOnlyList<NodeId> nodes = selectors.Select(RequestChoices.ForRepair).ToArray().Resolve(before, call.Random);
         await SeveralNodes.ChangeAsync(nodes, node => call.Group.RestartAsync(node, call.Ended));
 
         // The user may have meant another node.
@@ -102,7 +102,7 @@ internal static class ControlRoutes
 
     private static async Task<IResult> SnapshotAsync(ApiCall call)
     {
-        IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
+        IReadOnlyList<NodeSelector> selectors = RequestChoices.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
         GroupStatus before = await call.StatusAsync();
         IReadOnlyList<NodeId> nodes = selectors.Resolve(before, call.Random, static node => node.Health == NodeHealth.Running);
         string? gap = Effects.OfSnapshot(nodes.Select(before.Node), await call.Group.GetOptionsAsync(call.Ended));
@@ -123,13 +123,13 @@ internal static class ControlRoutes
                 request.Full,
                 request.Lie,
                 request.Corrupt,
-                Selection.Word<UnsyncedLoss>("unsynced", request.Unsynced));
+                RequestChoices.Word<UnsyncedLoss>("unsynced", request.Unsynced));
     }
 
     private static async Task<IResult> ForceAsync(ApiCall call)
     {
         ForceRequest request = await call.BodyAsync<ForceRequest>();
-        NodeSelector selector = Selection.Parse("node", request.Node);
+        NodeSelector selector = RequestChoices.Parse("node", request.Node);
         GroupStatus before = await call.StatusAsync();
         NodeId node = selector.ResolveOne(before, call.Random, status => status.Health == NodeHealth.Running);
         switch (request.State.ToLowerInvariant())

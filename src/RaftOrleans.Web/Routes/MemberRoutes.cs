@@ -51,7 +51,7 @@ internal static class MemberRoutes
         // A named node need not exist: a member that has lost its disk does not.
         ImmutableArray<NodeId> Find(string field, IReadOnlyList<string>? nodes)
         {
-            IReadOnlyList<NodeSelector> selectors = Selection.ParseList(field, nodes ?? []);
+            IReadOnlyList<NodeSelector> selectors = RequestChoices.ParseList(field, nodes ?? []);
             NodeId[] byName = [.. selectors.Where(static one => one.IsNamed).Select(one => MemberOf(status, one.Node))];
             NodeSelector[] roles = [.. selectors.Where(static one => !one.IsNamed)];
             return [.. byName, .. roles.Resolve(status, call.Random, node => !byName.Contains(node.Id))];
@@ -74,7 +74,7 @@ internal static class MemberRoutes
     private static async Task<IResult> ReplaceAsync(ApiCall call)
     {
         ReplaceRequest request = await call.BodyAsync<ReplaceRequest>();
-        NodeSelector selector = Selection.Parse("node", request.Node).ForRepair();
+        NodeSelector selector = RequestChoices.Parse("node", request.Node).ForRepair();
         TimeSpan most = call.Options.RequestTimeout * PartForCatchingUp;
         TimeSpan within = Proposals.Within(call, request.TimeoutMs) is { } asked && asked < most ? asked : most;
         NodeId node = selector.ResolveOne(await call.StatusAsync(), call.Random);
@@ -84,7 +84,7 @@ internal static class MemberRoutes
 
     private static async Task<IResult> TransferAsync(ApiCall call)
     {
-        NodeSelector selector = Selection.Parse("node", (await call.BodyAsync<NodeRequest>()).Node);
+        NodeSelector selector = RequestChoices.Parse("node", (await call.BodyAsync<NodeRequest>()).Node);
         NodeId target = selector.ResolveOne(await call.StatusAsync(), call.Random, status => status.Health == NodeHealth.Running);
         await call.Group.TransferLeadershipAsync(target, call.Within, call.Ended);
         return Done($"{target} leads", target);

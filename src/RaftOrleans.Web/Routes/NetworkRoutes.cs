@@ -38,7 +38,7 @@ internal static class NetworkRoutes
             ?? throw ApiException.Invalid(
                 "sides", """sides is missing; it must be an array of arrays of nodes, like [["n1","n2"],["n3"]]""");
         RejectField("around", request.Around, "sides");
-        IReadOnlyList<NodeSelector>[] sides = [.. named.Select(side => Selection.ParseList("sides", side))];
+        IReadOnlyList<NodeSelector>[] sides = [.. named.Select(side => RequestChoices.ParseList("sides", side))];
         if (sides.Length == 0 || sides.Any(side => side.Count == 0))
         {
             throw ApiException.Invalid(
@@ -59,9 +59,9 @@ internal static class NetworkRoutes
 
     private static async Task<IResult> PartitionInShapeAsync(ApiCall call, PartitionRequest request, string word)
     {
-        PartitionShape shape = Selection.Word<PartitionShape>("shape", word);
+        PartitionShape shape = RequestChoices.Word<PartitionShape>("shape", word);
         RejectField("sides", request.Sides, "shape, around");
-        NodeSelector? named = request.Around is { } node ? Selection.Parse("around", node) : null;
+        NodeSelector? named = request.Around is { } node ? RequestChoices.Parse("around", node) : null;
         GroupStatus before = await call.StatusAsync();
         NodeId? around = named?.ResolveOne(before, call.Random);
         NodeId centre = await call.Group.PartitionAsync(shape, around, call.Ended);
@@ -70,7 +70,7 @@ internal static class NetworkRoutes
 
     private static async Task<IResult> IsolateAsync(ApiCall call)
     {
-        IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
+        IReadOnlyList<NodeSelector> selectors = RequestChoices.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
         IReadOnlyList<NodeId> nodes = selectors.Resolve(await call.StatusAsync(), call.Random);
         await call.Group.IsolateAsync(nodes, cancellation: call.Ended);
         return Done($"isolated {string.Join(", ", nodes)}", nodes);
@@ -103,7 +103,7 @@ internal static class NetworkRoutes
             request.Reorder,
             TimeSpan.FromMilliseconds(request.DelayMs),
             TimeSpan.FromMilliseconds(request.JitterMs),
-            Selection.Word<LatencyDistribution>("distribution", request.Distribution));
+            RequestChoices.Word<LatencyDistribution>("distribution", request.Distribution));
         if (faults.Validate() is [var error, ..])
         {
             throw ApiException.Invalid("distribution", error);
@@ -183,7 +183,7 @@ internal static class NetworkRoutes
 
     private static async Task<IReadOnlyList<NodeId>[]> EndsAsync(ApiCall call, string from, string to)
     {
-        IReadOnlyList<NodeSelector>[] selectors = [Selection.ParseList("from", from), Selection.ParseList("to", to)];
+        IReadOnlyList<NodeSelector>[] selectors = [RequestChoices.ParseList("from", from), RequestChoices.ParseList("to", to)];
         IReadOnlyList<NodeId>[] ends = NodeSelector.ResolveLists(selectors, await call.StatusAsync(), call.Random);
         return ends is [[var one], [var other]] && one == other
             ? throw ApiException.Invalid("to", $"from and to are both {one}; a link has two different ends")

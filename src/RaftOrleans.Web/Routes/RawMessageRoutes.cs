@@ -28,7 +28,7 @@ internal static class RawMessageRoutes
             from: NodeId.None,
             to: node,
             term: body.Term,
-            candidate: Selection.One("candidate_id", body.CandidateId),
+            candidate: RequestChoices.One("candidate_id", body.CandidateId),
             lastLog: new LogPosition(body.LastLogIndex, body.LastLogTerm),
             isPreVote: body.PreVote,
             isForced: body.Forced);
@@ -48,7 +48,7 @@ internal static class RawMessageRoutes
             from: NodeId.None,
             to: node,
             term: body.Term,
-            leader: Selection.One("leader_id", body.LeaderId),
+            leader: RequestChoices.One("leader_id", body.LeaderId),
             previous: previous,
             entries: Entries(body.Entries ?? [], previous, call.Lab.Now),
             leaderCommit: body.LeaderCommit,

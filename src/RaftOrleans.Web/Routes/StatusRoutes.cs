@@ -36,7 +36,7 @@ internal static class StatusRoutes
         GroupStatus status = await call.StatusAsync();
         IReadOnlyList<NodeId> nodes = only is null
             ? [.. status.Nodes.Select(node => node.Id)]
-            : [Selection.Parse("node", only).ResolveOne(status, call.Random)];
+            : [RequestChoices.Parse("node", only).ResolveOne(status, call.Random)];
 
         SortedDictionary<string, IReadOnlyList<LogFileEntry>> logs = new(StringComparer.Ordinal);
         SortedDictionary<string, string> unavailable = new(StringComparer.Ordinal);

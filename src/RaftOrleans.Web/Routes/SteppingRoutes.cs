@@ -24,11 +24,13 @@ internal static class SteppingRoutes
         Add<PendingRequest>(routes, "duplicate", "Duplicates a message in flight",
             static async (world, request, ended) => await world.DuplicateAsync(request.Event, ended)).Takes<PendingRequest>();
         Add<FireRequest>(routes, "fire", "Makes a node's clock jump to its next deadline",
-            static (world, request, ended) => WithoutEvent(world.FireAsync(request.Group, Selection.One("node", request.Node), ended))).Takes<FireRequest>();
+            static (world, request, ended) =>
+                WithoutEvent(world.FireAsync(request.Group, RequestChoices.One("node", request.Node), ended))).Takes<FireRequest>();
         Add<NoRequest>(routes, "step-message", "Handles events until a message has arrived",
             static (world, _, ended) => WithoutEvent(world.StepMessageAsync(ended)));
         Add<FireRequest>(routes, "step-node", "Handles events until one has happened to a node",
-            static (world, request, ended) => WithoutEvent(world.StepNodeAsync(request.Group, Selection.One("node", request.Node), ended))).Takes<FireRequest>();
+            static (world, request, ended) =>
+                WithoutEvent(world.StepNodeAsync(request.Group, RequestChoices.One("node", request.Node), ended))).Takes<FireRequest>();
         Add<SeekRequest>(routes, "seek", "Takes a simulated world to a moment, and discards later commands",
             static (world, request, ended) => WithoutEvent(world.SeekAsync(TimeSpan.FromMilliseconds(request.TimeMs), ended))).Takes<SeekRequest>();
         Add<SeekRequest>(routes, "rewind", "Takes a simulated world to a moment; later commands replay",

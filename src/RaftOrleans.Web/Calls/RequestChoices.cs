@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web;
 
 /// <summary>What clients choose by words: nodes, by name or role, and values of enumerations.</summary>
-internal static class Selection
+internal static class RequestChoices
 {
     /// <summary>Reads the name of one node.</summary>
     /// <exception cref="ApiException">It is not a node's name.</exception>
