@@ -1,4 +1,3 @@
-using System.Buffers;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -14,9 +13,8 @@ internal sealed class SerializerWarmUp(IGrainStorageSerializer serializer, Defau
         {
             Task used = Task.Run(() =>
             {
-                ArrayBufferWriter<byte> output = new();
-                format.Write(output, new GrainState<List<long>>([1]), earlier: default, new StateTrail());
-                format.Read<GrainState<List<long>>>(output.WrittenMemory, new StateTrail());
+                byte[] bytes = format.Write([], new GrainState<List<long>>([1]), earlier: default, new StateTrail()).Bytes;
+                format.Read<GrainState<List<long>>>(bytes, new StateTrail());
                 serializer.Deserialize<GrainState<long>>(serializer.Serialize(new GrainState<long>(1)));
             });
 

@@ -87,6 +87,8 @@ internal sealed class StateMark
         return (mark, stored[(Start.Length + length + 1)..]);
     }
 
+    public ReadOnlySpan<byte> Bytes => _bytes;
+
     public byte[] AddTo(ReadOnlySpan<byte> payload) => [.. _bytes, .. payload];
 
     public bool TryRemoveFrom(ReadOnlyMemory<byte> stored, out ReadOnlyMemory<byte> payload)

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -104,11 +103,9 @@ internal sealed class StateSerializer(SerializerChoice choice, DefaultFormat for
                 return (WithMark(mark, WriteForEarlierSilos(state, trail)), null);
             }
 
-            ArrayBufferWriter<byte> output = new();
-            output.Write(mark.AddTo([]));
-            StateView view = format.Write(output, state, json, trail);
+            (byte[] bytes, StateView view) = format.Write(mark.Bytes, state, json, trail);
             format.Used.Note(grain, trail);
-            return (output.WrittenMemory, view);
+            return (bytes, view);
         }
         catch (Exception failure)
         {

@@ -16,7 +16,13 @@ internal readonly record struct StateView(ulong Classes, bool IsPartial);
 /// <remarks>Each call reports through a trail, which ends at the cause after a failure.</remarks>
 internal sealed class DefaultFormat(IOptions<OrleansJsonSerializerOptions> json)
 {
+    private const int MaxSpareBytes = 1 << 20;
+
     private static readonly JsonDocumentOptions Parsing = new() { MaxDepth = FormCatalog.MaxDepth };
+
+    /// <summary>The buffer of this thread's last write. The JSON writer asks for several times the room that it then uses.</summary>
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _spare;
 
     public FormCatalog Catalog { get; } = new(json.Value.JsonSerializerSettings);
 
@@ -31,18 +37,23 @@ internal sealed class DefaultFormat(IOptions<OrleansJsonSerializerOptions> json)
 
     /// <param name="earlier">The JSON that this write replaces, if it may have members that the classes lack.</param>
     /// <exception cref="Exception">The state would not come back as it is, or code of the application has failed.</exception>
-    public StateView Write<T>(ArrayBufferWriter<byte> output, T state, ReadOnlyMemory<byte> earlier, StateTrail trail)
+    public (byte[] Bytes, StateView View) Write<T>(ReadOnlySpan<byte> prefix, T state, ReadOnlyMemory<byte> earlier, StateTrail trail)
     {
-        int start = output.WrittenCount;
+        // A getter of the application may write another state meanwhile.
+        (ArrayBufferWriter<byte> output, _spare) = (_spare ?? new(), null);
+        output.Write(prefix);
         bool isSure = earlier.IsEmpty ? Write(output, state, kept: null, stored: null, trail) : WriteOver(output, state, earlier, trail);
+        byte[] bytes = output.WrittenSpan.ToArray();
+        output.ResetWrittenCount();
+        _spare = output.Capacity <= MaxSpareBytes ? output : null;
         if (isSure)
         {
-            return new StateView(trail.Hash, IsPartial: false);
+            return (bytes, new StateView(trail.Hash, IsPartial: false));
         }
 
-        (T? copy, StateView view) = Read<T>(output.WrittenMemory[start..], trail);
+        (T? copy, StateView view) = Read<T>(bytes.AsMemory(prefix.Length), trail);
         RequireEqual(state, copy, trail);
-        return view;
+        return (bytes, view);
     }
 
     /// <exception cref="InvalidOperationException">They differ.</exception>

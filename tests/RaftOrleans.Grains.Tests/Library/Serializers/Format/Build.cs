@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Reflection;
 using System.Text;
 using Microsoft.Extensions.Options;
@@ -16,9 +15,8 @@ internal sealed class Build(Type version, Action<JsonSerializerSettings>? config
 
     public string Write<T>(T state, string earlier = "")
     {
-        (ArrayBufferWriter<byte> output, StateTrail trail) = (new(), new());
-        Explain(trail, () => _format.Write(output, state, Encoding.UTF8.GetBytes(earlier), trail));
-        return Encoding.UTF8.GetString(output.WrittenSpan);
+        StateTrail trail = new();
+        return Encoding.UTF8.GetString(Explain(trail, () => _format.Write([], state, Encoding.UTF8.GetBytes(earlier), trail)).Bytes);
     }
 
     public T Read<T>(string json)
