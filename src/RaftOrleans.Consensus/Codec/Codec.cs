@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace RaftOrleans.Consensus;
 
@@ -68,9 +69,23 @@ internal static class Codec
 
     /// <summary>Reads a value from its whole encoding.</summary>
     /// <exception cref="CodecException">The input is not such a value, or something follows it.</exception>
-    public static T Decode<T>(ReadOnlyMemory<byte> input, Read<T> read)
+    public static T Decode<T>(ReadOnlyMemory<byte> input, Read<T> read) => Decode(new CodecReader(input), read);
+
+    /// <summary>The same for bytes that their owner will use again. The value keeps none of them.</summary>
+    public static T DecodeBorrowed<T>(ReadOnlySequence<byte> input, Read<T> read)
     {
-        CodecReader reader = new(input);
+        if (input.IsSingleSegment)
+        {
+            return Decode(new CodecReader(input.First, copiesSlices: true), read);
+        }
+
+        using IMemoryOwner<byte> whole = MemoryPool<byte>.Shared.Rent((int)input.Length);
+        input.CopyTo(whole.Memory.Span);
+        return Decode(new CodecReader(whole.Memory[..(int)input.Length], copiesSlices: true), read);
+    }
+
+    private static T Decode<T>(CodecReader reader, Read<T> read)
+    {
         reader.Version();
         T value = read(ref reader);
         reader.End();
@@ -79,7 +94,8 @@ internal static class Codec
 }
 
 /// <summary>Reads primitives. Malformed input always throws a <see cref="CodecException"/>, never another exception.</summary>
-internal ref struct CodecReader(ReadOnlyMemory<byte> input)
+/// <param name="copiesSlices">Whether each slice gets an array of its own.</param>
+internal ref struct CodecReader(ReadOnlyMemory<byte> input, bool copiesSlices = false)
 {
     private readonly ReadOnlyMemory<byte> _input = input;
     private readonly ReadOnlySpan<byte> _bytes = input.Span;
@@ -176,11 +192,24 @@ internal ref struct CodecReader(ReadOnlyMemory<byte> input)
 
         ReadOnlyMemory<byte> slice = _input.Slice(Offset, length);
         Offset += length;
-        return slice;
+        return copiesSlices ? slice.ToArray() : slice;
     }
 
     /// <summary>Reads what <see cref="CodecWriter.Counted"/> wrote, as a slice of the input.</summary>
     public ReadOnlyMemory<byte> Counted(string expected) => Slice((int)Unsigned(expected, 0, Remaining), expected);
+
+    /// <summary>Reads UTF-8 that <see cref="CodecWriter.Counted"/> wrote.</summary>
+    public string Text(string expected)
+    {
+        int length = (int)Unsigned(expected, 0, Remaining);
+        if (length > Remaining)
+        {
+            throw Malformed(expected);
+        }
+
+        Offset += length;
+        return Encoding.UTF8.GetString(_bytes.Slice(Offset - length, length));
+    }
 
     public readonly void End()
     {

@@ -19,6 +19,10 @@ internal static class LinkFrameCodec
     /// <exception cref="CodecException">The bytes are malformed.</exception>
     public static LinkFrame Decode(ReadOnlyMemory<byte> bytes) => Codec.Decode(bytes, Read);
 
+    /// <param name="bytes">The frame keeps none of them.</param>
+    /// <exception cref="CodecException">The bytes are malformed.</exception>
+    public static LinkFrame DecodeBorrowed(ReadOnlySequence<byte> bytes) => Codec.DecodeBorrowed(bytes, Read);
+
     private static void Write(ref CodecWriter writer, LinkFrame frame)
     {
         writer.Unsigned(frame.Number);
@@ -50,7 +54,7 @@ internal static class LinkFrameCodec
         LinkItem[] items = new LinkItem[reader.Count("the number of items", int.MaxValue, minSize: 3)];
         for (int i = 0; i < items.Length; i++)
         {
-            string lane = Encoding.UTF8.GetString(reader.Counted("a lane").Span);
+            string lane = reader.Text("a lane");
             items[i] = reader.Flag("whether messages follow") ? new LinkItem(lane, MessageBatch.Read(ref reader)) : ReadPiece(ref reader, lane);
         }
 

@@ -70,13 +70,13 @@ internal sealed partial class DirectDialer(
         lines?.Close();
     }
 
-    private static void Take(SiloLink link, DirectRecords.Kind kind, byte[] content, List<LinkItem> arrived)
+    private static void Take(SiloLink link, DirectRecords.Kind kind, ReadOnlySequence<byte> content, List<LinkItem> arrived)
     {
         if (kind == DirectRecords.Kind.Frame)
         {
-            link.Traffic.Receive(LinkFrameCodec.Decode(content), arrived);
+            link.Traffic.Receive(LinkFrameCodec.DecodeBorrowed(content), arrived);
         }
-        else if (kind == DirectRecords.Kind.Beat && content is [var hears, >= 1 and <= SiloLoad.MostSlowdown and var slowdown])
+        else if (kind == DirectRecords.Kind.Beat && content.ToArray() is [var hears, >= 1 and <= SiloLoad.MostSlowdown and var slowdown])
         {
             link.Heard(hears != 0, slowdown);
         }
@@ -134,7 +134,8 @@ internal sealed partial class DirectDialer(
                 line.Heard();
             }
 
-            while (DirectRecords.TryTake(ref rest, messaging.Value.MaxMessageBodySize, out DirectRecords.Kind kind, out byte[] content))
+            while (DirectRecords.TryTake(
+                ref rest, messaging.Value.MaxMessageBodySize, out DirectRecords.Kind kind, out ReadOnlySequence<byte> content))
             {
                 Take(link, kind, content, arrived);
             }

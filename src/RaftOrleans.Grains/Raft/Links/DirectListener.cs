@@ -86,9 +86,11 @@ internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle s
         {
             read = await input.ReadAsync();
             ReadOnlySequence<byte> rest = read.Buffer;
-            bool isWhole = DirectRecords.TryTake(ref rest, MaxHelloBytes, out _, out byte[] hello);
+            byte[]? hello = DirectRecords.TryTake(ref rest, MaxHelloBytes, out _, out ReadOnlySequence<byte> content)
+                ? content.ToArray()
+                : null;
             input.AdvanceTo(rest.Start, rest.End);
-            if (isWhole)
+            if (hello is not null)
             {
                 return hello;
             }

@@ -51,11 +51,11 @@ internal static class DirectRecords
     }
 
     /// <summary>Takes the next record from the input, if all of it has arrived.</summary>
-    /// <param name="content">An array of its own.</param>
+    /// <param name="content">A slice of the input.</param>
     /// <exception cref="InvalidDataException">The record is longer than <paramref name="maxLength"/>.</exception>
-    public static bool TryTake(ref ReadOnlySequence<byte> input, int maxLength, out Kind kind, out byte[] content)
+    public static bool TryTake(ref ReadOnlySequence<byte> input, int maxLength, out Kind kind, out ReadOnlySequence<byte> content)
     {
-        (kind, content) = (default, []);
+        (kind, content) = (default, default);
         SequenceReader<byte> reader = new(input);
         if (!reader.TryReadLittleEndian(out int number) || !reader.TryReadLittleEndian(out int length))
         {
@@ -72,9 +72,8 @@ internal static class DirectRecords
             return false;
         }
 
-        (kind, content) = ((Kind)number, GC.AllocateUninitializedArray<byte>(length));
-        reader.TryCopyTo(content);
-        input = input.Slice(HeaderSize + (long)length);
+        (kind, content) = ((Kind)number, input.Slice(reader.Position, length));
+        input = input.Slice(content.End);
         return true;
     }
 
