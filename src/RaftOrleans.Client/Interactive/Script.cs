@@ -12,6 +12,7 @@ internal static class Script
     /// <returns>The exit code; null if the input is empty or blank.</returns>
     public static async Task<int?> RunAsync(Invocation run, CancellationToken cancellation)
     {
+        using HttpHandlers handlers = new();
         Interpreter? interpreter = null;
         int number = 0;
 
@@ -29,7 +30,7 @@ internal static class Script
 
             // Each line prints its own document, so the script adds none.
             run.Terminal.Output.NoteLine(isLost: false);
-            interpreter ??= NewInterpreter(run);
+            interpreter ??= NewInterpreter(run, handlers);
             int exitCode = await interpreter.RunAsync(line, Split, cancellation);
             if (interpreter.Scope.Terminal.Output.IsLost)
             {
@@ -48,11 +49,11 @@ internal static class Script
         return interpreter is null ? null : ExitCode.Done;
     }
 
-    private static Interpreter NewInterpreter(Invocation run)
+    private static Interpreter NewInterpreter(Invocation run, HttpHandlers handlers)
     {
         // Read first, or the handover warns that it has no effect.
         bool json = run.Json;
-        return new Interpreter(run.Host.WithoutInput(), run.HandOverSettings(), sessions: null) { Json = json };
+        return new Interpreter(run.Host.WithoutInput(), run.HandOverSettings() with { Handlers = handlers }, sessions: null) { Json = json };
     }
 
     private static IReadOnlyList<string> Split(string line)

@@ -102,6 +102,7 @@ internal sealed class GlobalOptions
             ServiceId = NullIfEmpty(parsed.GetValue(ServiceId)) ?? defaults?.ServiceId
                 ?? NullIfEmpty(variable("RAFT_SERVICE_ID")) ?? ConnectionSettings.DefaultServiceId,
             GatewayStart = parsed.GetValue(Timeout) is not null ? null : defaults is null ? DefaultGatewayStart : defaults.GatewayStart,
+            Handlers = defaults?.Handlers,
             IsNamed = NamesHost(parsed, defaults),
             Security = Security.Read(parsed, variable, defaults?.Security),
         };

@@ -27,6 +27,9 @@ internal sealed record ConnectionSettings(Uri Server, string? Gateway, string Gr
     /// <summary>The time for connecting to a gateway, or null for <see cref="Timeout"/>.</summary>
     internal TimeSpan? GatewayStart { get; init; }
 
+    /// <summary>Those of the script around the command, or null.</summary>
+    internal HttpHandlers? Handlers { get; init; }
+
     internal GatewaySecurity Security { get; init; } = new();
 
     /// <summary>Whether the command, or the interactive mode around it, was given <c>--server</c> or <c>--gateway</c>.</summary>

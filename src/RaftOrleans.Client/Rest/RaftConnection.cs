@@ -52,15 +52,12 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         // The flat routes are those of the default group.
         _group = settings.Group == ConnectionSettings.DefaultGroup ? "api/" : $"api/groups/{Uri.EscapeDataString(settings.Group)}/";
         Uri server = gateway is null ? settings.Server : GatewayApi.Address;
-        SocketsHttpHandler handler = new()
+        HttpMessageHandler? shared = gateway is null ? settings.Handlers?.Share(server, settings.Timeout) : null;
+        _http = new HttpClient(shared ?? HttpHandlers.Create(server, settings.Timeout, gateway), disposeHandler: shared is null)
         {
-            AllowAutoRedirect = false,
-            UseProxy = !server.IsLoopback,
-            ConnectTimeout = settings.Timeout,
-            PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
-            ConnectCallback = gateway is null ? null : gateway.ConnectAsync,
+            BaseAddress = server,
+            Timeout = System.Threading.Timeout.InfiniteTimeSpan,
         };
-        _http = new HttpClient(new SocketFailures(handler)) { BaseAddress = server, Timeout = System.Threading.Timeout.InfiniteTimeSpan };
         _http.DefaultRequestHeaders.UserAgent.Add(new ProductInfoHeaderValue("raft", null));
         if (settings.Token is { } token)
         {

@@ -32,6 +32,16 @@ public sealed class ScriptTests
         Assert.Contains("#fff", (await host.RaftAsync("get a --group other")).Out, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_lines_of_a_script_share_a_connection()
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+
+        (await RunAsync("set a 1\nset b 2\nuse default\nget a\nstatus", "--server", host.Options.Url!)).Succeeds();
+
+        Assert.Equal(1, host.Connections);
+    }
+
     [Theory]
     [Tier(Tier.Gate)]
     [InlineData("get missing", 1)]

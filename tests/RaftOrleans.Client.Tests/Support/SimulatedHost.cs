@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -11,6 +12,9 @@ namespace RaftOrleans.Client.Tests;
 internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsyncDisposable
 {
     public SimulatedLab Lab => lab;
+
+    /// <summary>How many connections have carried requests.</summary>
+    public int Connections => app.Services.GetRequiredService<ConcurrentDictionary<string, bool>>().Count;
 
     public RunOptions Options => new(app.Urls.Single());
 
@@ -30,12 +34,19 @@ internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsy
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         builder.Services.AddSingleton<ILab>(lab).AddRaftApi();
+        ConcurrentDictionary<string, bool> connections = new(StringComparer.Ordinal);
+        builder.Services.AddSingleton(connections);
         if (cluster is not null)
         {
             builder.Services.AddSingleton(cluster);
         }
 
         WebApplication app = builder.Build();
+        app.Use((context, next) =>
+        {
+            connections[context.Connection.Id] = true;
+            return next(context);
+        });
         app.UseRaftApi();
         app.MapRaftApi();
         await app.StartAsync();
