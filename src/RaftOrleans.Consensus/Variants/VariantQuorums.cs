@@ -43,6 +43,12 @@ internal sealed class VariantQuorums
 
     public NodeId[] NodesOf(int bits) => [.. _voters.Where((_, place) => (bits & (1 << place)) != 0)];
 
+    /// <summary>Whether the tables show that only the size of a set counts, and not which nodes it has.</summary>
+    public bool CountOnly() => CountsOnly(_elects) && CountsOnly(_commits);
+
+    private static bool CountsOnly(bool[]? table) =>
+        table?.Index().All(set => set.Item == table[(1 << BitOperations.PopCount((uint)set.Index)) - 1]) == true;
+
     private int BitsOf(Func<NodeId, bool> has)
     {
         int bits = 0;

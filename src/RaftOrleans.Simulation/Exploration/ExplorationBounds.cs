@@ -34,9 +34,9 @@ internal sealed record ExplorationBounds
     public bool IsThorough { get; init; }
 
     /// <summary>
-    /// Whether states that differ only in the names of the nodes count as one. A variant may treat each node differently.
+    /// Whether states that differ only in the names of the nodes count as one. They never do for a variant that may tell nodes apart.
     /// </summary>
-    public bool MergesRenamed { get => field && Variant is null; init; } = true;
+    public bool MergesRenamed { get => field && TreatsNodesAlike(KnownVariants.Find(Variant)); init; } = true;
 
     /// <summary>Whether messages that do not change a node are answered at once.</summary>
     public bool AnswersAtOnce { get; init; } = true;
@@ -80,4 +80,7 @@ internal sealed record ExplorationBounds
 
     /// <summary>Whether the search leaves out what cannot matter to a node that keeps to Raft's rules.</summary>
     public bool SkipsDetours => !IsThorough && !SlowDisks && AnswersAtOnce;
+
+    private bool TreatsNodesAlike(CheckedVariant? variant) =>
+        variant is null || (!variant.SeesNodes && variant.QuorumsOf(QuorumProof.First(Nodes)).CountOnly());
 }

@@ -176,6 +176,17 @@ public sealed class VariantTests
 
     [Fact]
     [Tier(Tier.Gate)]
+    public void A_variant_that_only_counts_nodes_costs_the_exhaustive_search_no_further_states()
+    {
+        new Sets("same-as-raft", static (nodes, voters) => 2 * nodes.Count > voters.Count).Register();
+        ExplorationBounds bounds = new() { Terms = 1, Writes = 1, Crashes = 0 };
+
+        Assert.Equal(
+            ExhaustiveSearch.Run(bounds).Progress.States, ExhaustiveSearch.Run(bounds with { Variant = "same-as-raft" }).Progress.States);
+    }
+
+    [Fact]
+    [Tier(Tier.Gate)]
     public void The_exhaustive_search_tells_the_nodes_of_a_variant_apart()
     {
         // Only n3 can elect itself alone, which a search that renames nodes could miss.
