@@ -41,7 +41,6 @@ internal static class RaftApiExtensions
         app.UseMiddleware<ErrorMiddleware>();
         app.UseMiddleware<ConnectionGuard>();
         app.UseMiddleware<HeadMiddleware>();
-        app.UseForwardedHeaders(ProxyMiddleware.Forwarding(app.ApplicationServices.GetRequiredService<IOptions<RaftApiOptions>>().Value));
         app.UseMiddleware<ProxyMiddleware>();
         app.UseMiddleware<HostGuard>();
         app.UseMiddleware<NodePortMiddleware>();

@@ -1,8 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.HttpOverrides;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Web.Tests;
@@ -46,6 +44,7 @@ public sealed class ProxyTests : ApiTest
     [InlineData("raft")]
     [InlineData("//evil.example")]
     [InlineData("/raft?x")]
+    [InlineData("/a%00")]
     [InlineData("/\"><script>")]
     public async Task A_prefix_that_is_no_path_is_refused(string prefix)
     {
@@ -63,8 +62,7 @@ public sealed class ProxyTests : ApiTest
     public async Task Only_a_trusted_proxy_is_believed_and_none_about_the_host(string sender, bool isTrusted)
     {
         RaftApiOptions api = new() { TrustedProxies = [System.Net.IPNetwork.Parse("192.0.2.0/24")] };
-        ForwardedHeadersMiddleware forwarding = new(
-            static _ => Task.CompletedTask, NullLoggerFactory.Instance, Options.Create(ProxyMiddleware.Forwarding(api)));
+        ProxyMiddleware forwarding = new(static _ => Task.CompletedTask, Options.Create(api));
         DefaultHttpContext context = new() { Connection = { RemoteIpAddress = IPAddress.Parse(sender) } };
         HttpRequest request = context.Request;
         (request.Scheme, request.Host) = ("http", new HostString("evil.example"));
@@ -72,7 +70,7 @@ public sealed class ProxyTests : ApiTest
         request.Headers["X-Forwarded-Prefix"] = "/raft";
         request.Headers["X-Forwarded-Host"] = "localhost";
 
-        await forwarding.Invoke(context);
+        await forwarding.InvokeAsync(context);
 
         Assert.Equal((isTrusted, isTrusted, "evil.example"), (request.IsHttps, request.PathBase == "/raft", request.Host.Value));
     }
