@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.Sockets;
+using System.Text;
 using System.Text.Json;
 using RaftOrleans.Consensus;
 
@@ -21,6 +23,19 @@ public sealed class InputLimitTests : ApiTest
         Assert.Equal("body", problem.GetProperty("field").GetString());
         Assert.Contains("larger than 1048576 bytes", problem.Detail(), StringComparison.Ordinal);
         Assert.Empty(Lab.Default.Calls);
+    }
+
+    [Fact]
+    public async Task A_body_is_refused_as_soon_as_it_passes_the_limit()
+    {
+        using TcpClient client = new();
+        await client.ConnectAsync(IPAddress.Loopback, Host.Client.BaseAddress!.Port);
+        string head = "POST /api/set HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 6000000\r\n\r\n";
+
+        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(head + new string(' ', (1 << 20) + 1)));
+
+        using StreamReader answer = new(client.GetStream());
+        Assert.StartsWith("HTTP/1.1 413", await answer.ReadLineAsync(), StringComparison.Ordinal);
     }
 
     /// <summary>The server stops reading such a body before its end.</summary>

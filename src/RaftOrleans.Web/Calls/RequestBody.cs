@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Text.Json;
@@ -73,22 +72,47 @@ internal static class RequestBody
     // An escaped letter counts as one byte, so that clients that escape every letter beyond ASCII have the same limit.
     private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)
     {
-        int maxEscaped = maxBytes * EscapeLength;
-        if (request.ContentLength > maxEscaped)
+        if (request.ContentLength > (long)maxBytes * EscapeLength)
         {
             throw TooLarge(maxBytes);
         }
 
-        // Cancelled by a token, the read would stay open, and the server, which reads to the end of the body, would log an error.
+        long escapes = 0;
+        using MemoryStream bytes = new((int)Math.Min(request.ContentLength ?? 0, maxBytes));
         PipeReader reader = request.BodyReader;
-        await using CancellationTokenRegistration registration = cancellation.Register(reader.CancelPendingRead);
-        ReadResult read = await reader.ReadAtLeastAsync(maxEscaped + 1, CancellationToken.None);
-        byte[] bytes = read.Buffer.ToArray();
-        reader.AdvanceTo(read.Buffer.End);
-        cancellation.ThrowIfCancellationRequested();
 
-        int unescaped = bytes.Length - (bytes.AsSpan().Count("\\u"u8) * (EscapeLength - 1));
-        return bytes.Length <= maxEscaped && unescaped <= maxBytes ? bytes : throw TooLarge(maxBytes);
+        // Cancelled by a token, the read would stay open, and the server, which reads to the end of the body, would log an error.
+        await using CancellationTokenRegistration registration = cancellation.Register(reader.CancelPendingRead);
+        while (true)
+        {
+            ReadResult read = await reader.ReadAsync(CancellationToken.None);
+            foreach (ReadOnlyMemory<byte> part in read.Buffer)
+            {
+                escapes += part.Span.Count("\\u"u8);
+            }
+
+            long length = bytes.Length + read.Buffer.Length;
+            bool fits = length <= (long)maxBytes * EscapeLength && length - (escapes * (EscapeLength - 1)) <= maxBytes;
+            if (fits)
+            {
+                foreach (ReadOnlyMemory<byte> part in read.Buffer)
+                {
+                    bytes.Write(part.Span);
+                }
+            }
+
+            reader.AdvanceTo(read.Buffer.End);
+            cancellation.ThrowIfCancellationRequested();
+            if (!fits)
+            {
+                throw TooLarge(maxBytes);
+            }
+
+            if (read.IsCompleted)
+            {
+                return bytes.ToArray();
+            }
+        }
     }
 
     private static ApiException TooLarge(int maxBytes) =>
