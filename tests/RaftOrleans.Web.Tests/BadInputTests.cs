@@ -204,7 +204,7 @@ public sealed class BadInputTests(SharedApi api) : SharedApiTest<SharedApi>(api)
     [InlineData(null)]
     public async Task A_body_that_is_not_JSON_by_its_type_gets_415(string? contentType)
     {
-        foreach (string path in (string[])["/api/set", "/api/control/heal", "/api/world/pause", "/api/nodes/n1/vote"])
+        foreach (string path in (string[])["/api/set", "/api/control/heal", "/api/control/crash", "/api/world/pause", "/api/nodes/n1/vote"])
         {
             using ByteArrayContent content = new("""{"key": "x", "value": 1}"""u8.ToArray());
             content.Headers.ContentType = contentType is null ? null : MediaTypeHeaderValue.Parse(contentType);

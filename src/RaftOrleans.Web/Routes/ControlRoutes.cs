@@ -148,9 +148,13 @@ internal static class ControlRoutes
         }
     }
 
-    private static Task<IResult> Unknown(ApiCall call) =>
-        throw new ApiException(
-            StatusCodes.Status404NotFound,
-            $"there is no control '{call.Http.GetRouteValue("control")}'; choose one of: {string.Join(", ", Controls)}",
-            "control");
+    /// <summary>The router also sends a known control here if its own route does not accept the media type.</summary>
+    private static Task<IResult> Unknown(ApiCall call)
+    {
+        string control = $"{call.Http.GetRouteValue("control")}";
+        throw Controls.Contains(control, StringComparer.OrdinalIgnoreCase)
+            ? RequestBody.WrongMediaType(call.Http.Request.ContentType)
+            : new ApiException(
+                StatusCodes.Status404NotFound, $"there is no control '{control}'; choose one of: {string.Join(", ", Controls)}", "control");
+    }
 }
