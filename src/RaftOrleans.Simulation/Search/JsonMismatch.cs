@@ -26,7 +26,7 @@ internal static class JsonMismatch
 
         if (value.ValueKind != JsonValueKind.Object || type.Kind != JsonTypeInfoKind.Object)
         {
-            return $"{name} has a value of the wrong type or out of range";
+            return $"{name} must be {Expected(type)}";
         }
 
         string[] missing =
@@ -37,6 +37,19 @@ internal static class JsonMismatch
         ];
         return missing.Length > 0 ? $"{name} lacks {string.Join(", ", missing)}" : $"{name} is of no known kind";
     }
+
+    private static string Expected(JsonTypeInfo type) => (type.Kind, Nullable.GetUnderlyingType(type.Type) ?? type.Type) switch
+    {
+        (JsonTypeInfoKind.Object or JsonTypeInfoKind.Dictionary, _) => "an object",
+        (JsonTypeInfoKind.Enumerable, _) => "a list",
+        (_, { IsEnum: true } choice) => $"one of {string.Join(", ", Enum.GetNames(choice))}",
+        (_, var plain) when plain == typeof(TimeSpan) => "a time such as 00:00:01.5",
+        (_, var plain) when plain == typeof(bool) => "true or false",
+        (_, var plain) when plain == typeof(double) => "a number",
+        (_, var plain) when plain == typeof(string) => "a text",
+        (_, { IsPrimitive: true }) => "a whole number within its range",
+        _ => "written as in a saved run",
+    };
 
     /// <summary>The derived type that an object names, or else the declared type.</summary>
     private static JsonTypeInfo KindOf(JsonElement value, JsonTypeInfo type)

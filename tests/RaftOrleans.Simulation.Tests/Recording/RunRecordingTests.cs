@@ -77,8 +77,8 @@ public sealed class RunRecordingTests
 
     [Theory]
     [InlineData("{ \"Seed\": 1 }", "lacks 'World', 'Commands'")]
-    [InlineData("{\n  \"Seed\": \"one\" }", "line 2, column 16: Seed has a value of the wrong type")]
-    [InlineData("{ \"Commands\": [7] }", "Commands[0] has a value of the wrong type")]
+    [InlineData("{\n  \"Seed\": \"one\" }", "line 2, column 16: Seed must be a whole number")]
+    [InlineData("{ \"Commands\": [7] }", "Commands[0] must be an object")]
     [InlineData("{ \"Seed\": 1 \"World\": {} }", "line 1, column 13: '\"' is invalid after a value")]
     [InlineData("{\n  \"é\" 1 }", "line 2, column 7: ")]
     public void An_invalid_recording_is_rejected_with_its_position_in_the_file(string json, string problem)
