@@ -9,6 +9,9 @@ internal static class SettingsFile
 {
     private const string DefaultName = "silo.json";
 
+    private static readonly JsonDocumentOptions WithoutDuplicates =
+        new() { AllowDuplicateProperties = false, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+
     /// <summary>Finds the file that counts: the named one, else the one in the directory, else the one beside the program.</summary>
     /// <returns>The path, or null if there is no file.</returns>
     public static string? Locate(string? named, string directory)
@@ -32,10 +35,14 @@ internal static class SettingsFile
             text = TextFile.Read(path);
             JsonUnicode.Check(text);
             using MemoryStream json = new(Encoding.UTF8.GetBytes(text));
+            IConfigurationRoot settings = new ConfigurationBuilder().AddJsonStream(json).Build();
+
+            // The provider merges a section that stands twice.
+            JsonDocument.Parse(text, WithoutDuplicates).Dispose();
             return new SettingsProvider(
-                from setting in new ConfigurationBuilder().AddJsonStream(json).Build().AsEnumerable()
+                from setting in settings.AsEnumerable()
                 where setting.Value is not null
-                select new RawSetting(setting.Key, setting.Value!, Path.GetFileName(path)));
+                select new RawSetting(setting.Key, setting.Value!, Path.GetFileName(path)) { IsOfFile = true });
         }
         catch (TextFormatException exception)
         {
@@ -48,7 +55,8 @@ internal static class SettingsFile
         catch (JsonException exception)
         {
             string reason = Prose.Clause(JsonProblem.Reason(exception));
-            throw new SettingsException($"{path}, {JsonProblem.Place(exception, text)}: this is not JSON, because {reason}");
+            string place = JsonProblem.Place(exception, text) is { Length: > 0 } known ? $", {known}" : "";
+            throw new SettingsException($"{path}{place}: this is not JSON, because {reason}");
         }
     }
 }

@@ -7,6 +7,13 @@ internal sealed record RawSetting(string Key, string Value, string Source)
 {
     /// <summary>The beginning of an error: an option as it was typed, or a key after its place.</summary>
     public string Subject => Source.StartsWith("--", StringComparison.Ordinal) ? Source : $"{Source}: {Key}";
+
+    /// <summary>
+    /// The JSON reader of .NET turns <c>[]</c> into an empty text. Elsewhere an empty text may be a variable that was not set.
+    /// </summary>
+    public bool IsEmptyList => Value == "[]" || (IsOfFile && Value.Length == 0);
+
+    public bool IsOfFile { get; init; }
 }
 
 /// <summary>The settings of one place: the file, the environment or the command line. Errors name the source of each value.</summary>

@@ -41,10 +41,10 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
             .Order(),
     ];
 
-    /// <summary>Whether users give an empty list. The JSON reader of .NET turns <c>[]</c> into an empty text.</summary>
+    /// <summary>Whether users give an empty list.</summary>
     public bool IsEmptyList(string key)
     {
-        bool isEmpty = raw.Find(key)?.Value is "" or "[]";
+        bool isEmpty = raw.Find(key) is { IsEmptyList: true };
         if (isEmpty)
         {
             _known.Add(key);

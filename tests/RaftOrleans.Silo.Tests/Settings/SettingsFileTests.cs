@@ -27,6 +27,17 @@ public sealed class SettingsFileTests : IDisposable
     }
 
     [Fact]
+    public void An_empty_variable_is_no_empty_list()
+    {
+        Dictionary<string, string> environment = new(StringComparer.Ordinal) { ["RAFT_A__Unset"] = "", ["RAFT_A__None"] = "[]" };
+        SettingsProvider variables = SettingsProvider.Of(environment);
+
+        Assert.False(variables.Find("A:Unset")!.IsEmptyList);
+        Assert.True(variables.Find("A:None")!.IsEmptyList);
+        Assert.True(Read("""{"A": []}""").Find("A")!.IsEmptyList);
+    }
+
+    [Fact]
     public void A_byte_order_mark_is_no_error()
     {
         string path = Path.Combine(_directory, "silo.json");
@@ -45,6 +56,7 @@ public sealed class SettingsFileTests : IDisposable
     [InlineData("[1]", "silo.json cannot be read, because Top-level JSON element must be an object")]
     [InlineData("{\"A\": 1, \"A\": 2}", "silo.json cannot be read, because a duplicate key 'A'")]
     [InlineData("{\"Ab\": 1, \"aB\": 2}", "silo.json cannot be read, because a duplicate key 'aB'")]
+    [InlineData("{\"A\": {\"B\": 1}, \"A\": {\"C\": 2}}", "silo.json: this is not JSON, because duplicate property 'A'")]
     public void What_cannot_be_read_is_said_with_its_place(string text, string error)
     {
         SettingsException exception = Assert.Throws<SettingsException>(() => Read(text));
