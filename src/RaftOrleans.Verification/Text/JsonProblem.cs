@@ -1,10 +1,11 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace RaftOrleans.Verification;
 
 /// <summary>Describes errors in a JSON file for the person who edits it.</summary>
-internal static class JsonProblem
+internal static partial class JsonProblem
 {
     /// <summary>Place and reason, such as <c>line 3, column 7: 'x' is invalid after a value</c>. The JSON text gives the column.</summary>
     public static string Describe(JsonException problem, string json) =>
@@ -16,7 +17,9 @@ internal static class JsonProblem
         : "";
 
     /// <summary>The library's first sentence, without its full stop. The others advise programmers, or count the place from zero.</summary>
-    public static string Reason(JsonException problem) => problem.Message.Split(". ")[0].TrimEnd('.');
+    /// <remarks>For a wrong literal the library quotes the whole rest of the text, which may be long and may have secrets.</remarks>
+    public static string Reason(JsonException problem) =>
+        QuotedRest().Replace(problem.Message, "'${start}...'").Split(". ")[0].TrimEnd('.');
 
     /// <summary>Converts bytes to a column, from 1. An unknown line is empty, and counts as ASCII.</summary>
     internal static long Column(ReadOnlySpan<byte> line, long bytes) =>
@@ -28,4 +31,7 @@ internal static class JsonProblem
         const int longest = 60;
         return $"is {(found is null ? "missing" : Excerpt.Of(found, longest))}; expected: {allowed}";
     }
+
+    [GeneratedRegex("^'(?<start>..).+'(?= is )", RegexOptions.Singleline | RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex QuotedRest();
 }

@@ -64,6 +64,18 @@ public sealed class SettingsFileTests : IDisposable
         Assert.Contains(error, Assert.Single(exception.Errors), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("{ \"PreVote\": ture,\n \"Token\": \"hidden\" }")]
+    [InlineData("{ \"PreVote\": no, \"Token\": \"a' is hidden. Very\" }")]
+    [InlineData("{ \"Token\": tohidden }")]
+    public void A_typo_does_not_print_the_rest_of_the_file(string text)
+    {
+        string error = Assert.Single(Assert.Throws<SettingsException>(() => Read(text)).Errors);
+
+        Assert.EndsWith("...' is an invalid JSON literal", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("hidden", error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_file_that_is_no_UTF_8_is_refused()
     {
