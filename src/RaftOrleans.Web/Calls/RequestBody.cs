@@ -67,7 +67,7 @@ internal static class RequestBody
             HeaderNames.ContentType);
 
     private static bool IsJson(HttpRequest request) => request.HasJsonContentType()
-        && request.GetTypedHeaders().ContentType!.Charset.Value?.ToLowerInvariant() is null or "utf-8";
+        && HeaderUtilities.RemoveQuotes(request.GetTypedHeaders().ContentType!.Charset).Value?.ToLowerInvariant() is null or "utf-8";
 
     // An escaped letter counts as one byte, so that clients that escape every letter beyond ASCII have the same limit.
     private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)
