@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 
 namespace RaftOrleans.Verification;
@@ -65,6 +66,11 @@ internal sealed class OperationParser(HistoryFormat format)
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             int field = FindField(ref reader);
+            if (field < 0 && FindMistyped(reader.ValueSpan) is { } meant)
+            {
+                throw new HistoryFormatException(format, number, reader.GetString(), $"is not a field; did you mean {meant}?");
+            }
+
             reader.Read();
             int start = (int)reader.TokenStartIndex;
             reader.Skip();
@@ -97,6 +103,25 @@ internal sealed class OperationParser(HistoryFormat format)
         }
 
         return -1;
+    }
+
+    /// <summary>The field with the same letters in another case or order. Taking that for a remark would change the verdict.</summary>
+    private static string? FindMistyped(ReadOnlySpan<byte> name)
+    {
+        foreach (string field in Fields)
+        {
+            // Most remarks fail the cheap tests, and a history may have millions.
+            if (field.Length == name.Length && field.Contains(char.ToLowerInvariant((char)name[^1]), StringComparison.Ordinal)
+                && field.Contains(char.ToLowerInvariant((char)name[0]), StringComparison.Ordinal)
+                && LettersOf(field).SequenceEqual(LettersOf(Encoding.UTF8.GetString(name))))
+            {
+                return field;
+            }
+        }
+
+        return null;
+
+        static IEnumerable<char> LettersOf(string word) => word.ToUpperInvariant().Order();
     }
 
     private string Canonicalize(ReadOnlySpan<byte> json, long number, string name)
