@@ -42,6 +42,7 @@ public partial class SentenceReadingTests
     [InlineData("found == \"the change was applied\"", true)]
     [InlineData("\"this node does not lead\" => 1,", true)]
     [InlineData("Over().Match(why)", true)]
+    [InlineData("Quoted().Replace(problem.Message, start)", true)]
     [InlineData("error.message.includes(word)", true)]
     [InlineData("line.Command.IndexOf(' ')", true)]
     [InlineData("error.Message.Split('\\n')[0]", false)]
@@ -58,6 +59,7 @@ public partial class SentenceReadingTests
           \b(?i:message|details?|why|reason|cause|hint|fact|conflict|what|description|line\.Command)[?!]?
             \.(?i:contains|includes|startsWith|endsWith|(last)?indexOf|split|replace)\((?!'\\n'|Environment\.NewLine)
         | Match(es)?\((\w+\.)?(?i:message|details?|why|reason)\)
+        | Replace\(\w+\.Message,
         # Any text is searched for a phrase, or compared with one.
         | \.(?i:contains|includes|startsWith|endsWith|(last)?indexOf|split|replace)\(\[?\$?"[^"]*[a-z]{2}\ [a-z]{2}
         | \btext\.Contains\("[a-z]+"
