@@ -196,15 +196,6 @@ public sealed class BadInputTests(SharedApi api) : SharedApiTest<SharedApi>(api)
         Assert.Contains($"{path} does not take {method}", problem.Detail(), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task The_charset_of_a_body_may_stand_in_quotation_marks()
-    {
-        using ByteArrayContent content = new("""{"key": "x", "value": 1}"""u8.ToArray());
-        content.Headers.ContentType = MediaTypeHeaderValue.Parse("application/json; charset=\"UTF-8\"");
-
-        Assert.Equal(HttpStatusCode.OK, (await Host.Client.PostAsync("/api/set", content)).StatusCode);
-    }
-
     [Theory]
     [InlineData("text/plain")]
     [InlineData("application/x-www-form-urlencoded")]

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Headers;
 using System.Text.Json;
 using RaftOrleans.Consensus;
 
@@ -7,6 +8,15 @@ namespace RaftOrleans.Web.Tests;
 [Tier(Tier.Gate)]
 public sealed class KeyValueRoutesTests : ApiTest
 {
+    [Fact]
+    public async Task The_charset_of_a_body_may_stand_in_quotation_marks()
+    {
+        using ByteArrayContent content = new("""{"key": "x", "value": 1}"""u8.ToArray());
+        content.Headers.ContentType = MediaTypeHeaderValue.Parse("application/json; charset=\"UTF-8\"");
+
+        Assert.Equal(HttpStatusCode.OK, (await Host.Client.PostAsync("/api/set", content)).StatusCode);
+    }
+
     [Theory]
     [InlineData("10")]
     [InlineData("\"text with 'quotes' and ümläuts\"")]
