@@ -40,8 +40,9 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
 
     public bool TryFormat(Type type, out string formatted)
     {
-        string present = RuntimeTypeNameFormatter.Format(type);
-        formatted = ToWire(present);
+        // Orleans asks with each GetGrain of the application, so foreign types must cost next to nothing.
+        string present = NamesMoved(type) ? RuntimeTypeNameFormatter.Format(type) : "";
+        formatted = present is "" ? present : ToWire(present);
         return formatted != present;
     }
 
@@ -56,6 +57,9 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
     /// <summary>Lets the names pass that exist only on the wire. <see cref="TryParse"/> has their present ones checked.</summary>
     public bool? IsTypeNameAllowed(string typeName, string assemblyName) =>
         assemblyName == WireAssembly && typeof(GroupStatus).Assembly.GetType(typeName) is null ? true : null;
+
+    private static bool NamesMoved(Type type) =>
+        IsMoved(type) || (type.GetElementType() is { } element ? NamesMoved(element) : type.GenericTypeArguments.Any(NamesMoved));
 
     private static string ToWire(string names) => PresentName().Replace(names, static name =>
     {
