@@ -183,33 +183,14 @@ internal ref struct CodecReader(ReadOnlyMemory<byte> input, bool copiesSlices = 
         return ImmutableCollectionsMarshal.AsImmutableArray(items);
     }
 
-    public ReadOnlyMemory<byte> Slice(int length, string expected)
-    {
-        if (length > Remaining)
-        {
-            throw Malformed(expected);
-        }
-
-        ReadOnlyMemory<byte> slice = _input.Slice(Offset, length);
-        Offset += length;
-        return copiesSlices ? slice.ToArray() : slice;
-    }
+    public ReadOnlyMemory<byte> Slice(int length, string expected) =>
+        copiesSlices ? Take(length, expected).ToArray() : Take(length, expected);
 
     /// <summary>Reads what <see cref="CodecWriter.Counted"/> wrote, as a slice of the input.</summary>
     public ReadOnlyMemory<byte> Counted(string expected) => Slice((int)Unsigned(expected, 0, Remaining), expected);
 
-    /// <summary>Reads UTF-8 that <see cref="CodecWriter.Counted"/> wrote.</summary>
-    public string Text(string expected)
-    {
-        int length = (int)Unsigned(expected, 0, Remaining);
-        if (length > Remaining)
-        {
-            throw Malformed(expected);
-        }
-
-        Offset += length;
-        return Encoding.UTF8.GetString(_bytes.Slice(Offset - length, length));
-    }
+    /// <summary>Reads what <see cref="CodecWriter.Text"/> wrote.</summary>
+    public string Text(string expected) => Encoding.UTF8.GetString(Take((int)Unsigned(expected, 0, Remaining), expected).Span);
 
     public readonly void End()
     {
@@ -220,6 +201,13 @@ internal ref struct CodecReader(ReadOnlyMemory<byte> input, bool copiesSlices = 
     }
 
     public readonly CodecException Malformed(string expected) => new(Offset, expected);
+
+    private ReadOnlyMemory<byte> Take(int length, string expected)
+    {
+        ReadOnlyMemory<byte> slice = length <= Remaining ? _input.Slice(Offset, length) : throw Malformed(expected);
+        Offset += length;
+        return slice;
+    }
 }
 
 /// <summary>Writes primitives to a buffer writer, which it asks for memory in pieces and not for each number.</summary>
@@ -266,6 +254,15 @@ internal ref struct CodecWriter(IBufferWriter<byte> output)
     {
         Unsigned(bytes.Length);
         Bytes(bytes);
+    }
+
+    /// <summary>Writes UTF-8 after the number of its bytes.</summary>
+    public void Text(string text)
+    {
+        int length = Encoding.UTF8.GetByteCount(text);
+        Unsigned(length);
+        Encoding.UTF8.GetBytes(text, Reserve(length)[_used..]);
+        _used += length;
     }
 
     private void Number(ulong value)

@@ -51,7 +51,7 @@ internal static class CopyNoteCodec
             }
 
             writer.Flag(finding.IsRepaired);
-            writer.Counted(Encoding.UTF8.GetBytes(finding.Text));
+            writer.Text(finding.Text);
             writer.Flag(finding.IsOfAnswers);
         }
 
@@ -87,7 +87,7 @@ internal static class CopyNoteCodec
         writer.Unsigned(digest.Parts.Length);
         foreach (CopyPart part in digest.Parts)
         {
-            writer.Counted(Encoding.UTF8.GetBytes(part.Name));
+            writer.Text(part.Name);
             writer.Signed((long)part.Hash);
         }
     }

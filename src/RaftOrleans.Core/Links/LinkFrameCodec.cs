@@ -31,7 +31,7 @@ internal static class LinkFrameCodec
         writer.Unsigned(frame.Items.Length);
         foreach (LinkItem item in frame.Items)
         {
-            writer.Counted(Encoding.UTF8.GetBytes(item.Lane));
+            writer.Text(item.Lane);
             writer.Flag(item.Messages is not null);
             if (item.Messages is { } messages)
             {

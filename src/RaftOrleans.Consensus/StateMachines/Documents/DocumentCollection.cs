@@ -77,7 +77,7 @@ internal readonly record struct CollectionRequest(CollectionStep Step, string Fr
     {
         writer.Bytes(Mark);
         writer.Unsigned((long)request.Step);
-        writer.Counted(Encoding.UTF8.GetBytes(request.From));
+        writer.Text(request.From);
         writer.Unsigned(request.Next);
     });
 
@@ -102,11 +102,11 @@ internal sealed record CollectionAnswer(DocumentCollection Collection, bool IsDu
             DocumentCollection.Read(ref reader),
             reader.Flag("whether it is due"),
             reader.Flag("whether it is urgent"),
-            reader.Flag("whether there is more") ? Encoding.UTF8.GetString(reader.Counted("the next name").Span) : null,
+            reader.Flag("whether there is more") ? reader.Text("the next name") : null,
             []);
         while (reader.Remaining > 0)
         {
-            page.Cleared.Add((Encoding.UTF8.GetString(reader.Counted("the name").Span), reader.Unsigned("the version")));
+            page.Cleared.Add((reader.Text("the name"), reader.Unsigned("the version")));
         }
 
         return page;
@@ -121,12 +121,12 @@ internal sealed record CollectionAnswer(DocumentCollection Collection, bool IsDu
         writer.Flag(page.Rest is not null);
         if (page.Rest is not null)
         {
-            writer.Counted(Encoding.UTF8.GetBytes(page.Rest));
+            writer.Text(page.Rest);
         }
 
         foreach ((string name, long version) in page.Cleared)
         {
-            writer.Counted(Encoding.UTF8.GetBytes(name));
+            writer.Text(name);
             writer.Unsigned(version);
         }
     });

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace RaftOrleans.Grains;
 
 /// <summary>The bytes of the calls that clients make to nodes, and of their answers. Decoded values keep slices of their bytes.</summary>
@@ -51,7 +49,7 @@ internal static class CallCodec
 
             if (batch.Parents is { } parents)
             {
-                writer.Counted(Encoding.UTF8.GetBytes(parents[i] ?? ""));
+                writer.Text(parents[i] ?? "");
             }
         }
     }
@@ -66,7 +64,7 @@ internal static class CallCodec
         {
             commands[i] = reader.Counted("a command");
             headers?[i] = new CommandHeader(reader.Unsigned("the session"), reader.Unsigned("the number"), reader.Unsigned("the first outstanding number"));
-            parents?[i] = reader.Counted("an activity") is { IsEmpty: false } parent ? Encoding.UTF8.GetString(parent.Span) : null;
+            parents?[i] = reader.Text("an activity") is { Length: > 0 } parent ? parent : null;
         }
 
         return new ProposalBatch(commands, parents) { Headers = headers };
@@ -81,7 +79,7 @@ internal static class CallCodec
             writer.Flag(reply.Reason is not null);
             if (reply.Reason is { } reason)
             {
-                writer.Counted(Encoding.UTF8.GetBytes(reason));
+                writer.Text(reason);
             }
         }
     }
@@ -97,7 +95,7 @@ internal static class CallCodec
                 reader.Counted("the result"),
                 reader.Signed("the leader"),
                 (NodeState)reader.Byte("the state"),
-                reader.Flag("whether a reason follows") ? Encoding.UTF8.GetString(reader.Counted("the reason").Span) : null);
+                reader.Flag("whether a reason follows") ? reader.Text("the reason") : null);
         }
 
         return replies;
