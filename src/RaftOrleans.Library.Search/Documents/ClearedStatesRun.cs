@@ -82,24 +82,23 @@ internal sealed class ClearedStatesRun(ApplicationWorld world)
         _changedAt[found.Name] = Math.Max(began, _changedAt.GetValueOrDefault(found.Name));
         return found;
 
-        async Task<long?> RewriteAsync(Document read) =>
-            await states.WriteAsync(activation, read.Name, read.Version, read.Content) is { IsDone: true } written ? written.Version : null;
+        Task<long?> RewriteAsync(Document read) => states.WriteAsync(activation, read.Name, read.Version, read.Content);
     }
 
     private async Task<bool> ChangeAsync(ClearedStates states, Activation activation, bool clears)
     {
         (long began, bool isOlder) = (++_ticks, _changedAt.GetValueOrDefault(activation.Name) > activation.SeenAt);
-        DocumentOutcome outcome = await states.WriteAsync(activation, activation.Name, activation.Version, new byte[clears ? 0 : 8]);
-        if (outcome.IsDone)
+        long? written = await states.WriteAsync(activation, activation.Name, activation.Version, new byte[clears ? 0 : 8]);
+        if (written is { } version)
         {
             // A lost history may have taken the other change with it.
             world.Require(!isOlder || world.Epoch > 0, Fenced, () => $"an activation has changed '{activation.Name}' without having seen its last change");
-            world.Require(outcome.Version > activation.Version, "versions rise", () => $"'{activation.Name}' got version {outcome.Version} after {activation.Version}");
+            world.Require(version > activation.Version, "versions rise", () => $"'{activation.Name}' got version {version} after {activation.Version}");
             _changedAt[activation.Name] = Math.Max(began, _changedAt.GetValueOrDefault(activation.Name));
-            (activation.Version, activation.SeenAt) = (outcome.Version, ++_ticks);
+            (activation.Version, activation.SeenAt) = (version, ++_ticks);
         }
 
-        return outcome.IsDone;
+        return written is not null;
     }
 
     private async Task CheckHealedAsync(SimulatedProcess process)

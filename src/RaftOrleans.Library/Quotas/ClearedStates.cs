@@ -42,7 +42,8 @@ internal sealed class ClearedStates(DocumentClient documents, QuotaDuties duties
     }
 
     /// <summary>Writes a state, or clears it with an empty content.</summary>
-    public async Task<DocumentOutcome> WriteAsync(object holder, string name, long expected, ReadOnlyMemory<byte> content)
+    /// <returns>The new version; null if the stored one is not the expected one.</returns>
+    public async Task<long?> WriteAsync(object holder, string name, long expected, ReadOnlyMemory<byte> content)
     {
         _isUsed = true;
         DocumentOutcome outcome = await documents.PutUnchangedAsync(name, expected, UnchangedAt(holder, name, expected), content);
@@ -51,7 +52,7 @@ internal sealed class ClearedStates(DocumentClient documents, QuotaDuties duties
             Note(holder, content.IsEmpty ? new Claim(name, outcome.Version, outcome.Version) : null);
         }
 
-        return outcome;
+        return outcome.IsDone ? outcome.Version : null;
     }
 
     public async Task<DocumentOutcome> RemoveAsync(object holder, string name, long expected)

@@ -58,7 +58,9 @@ internal sealed class DocumentGrainStorage(
         {
             (bytes, StateView? view) = Serialize(stateName, grainId, grainState.State, earlier);
             journal?.BeginWrite();
-            await ReplaceAsync(stateName, grainId, grainState, bytes.Value, view, cancellationToken);
+            long version = await ReplaceAsync(stateName, grainId, grainState, bytes.Value, cancellationToken)
+                ?? throw await ChangedAsync<T>(nameOf(stateName, grainId), grainId, grainState.ETag, cancellationToken);
+            grainState.ETag = new StateTag(version, view).Text;
         }
         catch (Exception failure) when (journal is not null && (bytes is null || failure is RaftQuotaExceededException))
         {
@@ -81,7 +83,8 @@ internal sealed class DocumentGrainStorage(
         // An empty document hides the state under an earlier name.
         if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId, cancellationToken)).IsEmpty)
         {
-            await ReplaceAsync(stateName, grainId, grainState, default, view: null, cancellationToken);
+            grainState.ETag = TagOf(await ReplaceAsync(stateName, grainId, grainState, default, cancellationToken)
+                ?? throw await ChangedAsync<T>(name, grainId, grainState.ETag, cancellationToken));
         }
         else if (await CancellableDocuments.Of(For(grainState), cancellationToken).RemoveAsync(name, VersionOf(grainState.ETag)))
         {
@@ -170,21 +173,14 @@ internal sealed class DocumentGrainStorage(
         return (state, view);
     }
 
-    private async Task ReplaceAsync<T>(
-        string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, StateView? view,
-        CancellationToken cancellation)
+    /// <returns>The new version; null if the stored one is not that of the ETag.</returns>
+    private Task<long?> ReplaceAsync<T>(
+        string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
     {
-        string name = nameOf(stateName, grain);
         IDocuments target = CancellableDocuments.Of(For(grainState), cancellation);
-        Task<long?> write = Fence?.RecordOf<T>(stateName, grain) is { } record
+        return Fence?.RecordOf<T>(stateName, grain) is { } record
             ? record.WriteAsync(target, VersionOf(grainState.ETag), bytes)
-            : target.WriteAsync(name, VersionOf(grainState.ETag), bytes);
-        if (await write is not { } version)
-        {
-            throw await ChangedAsync<T>(name, grain, grainState.ETag, cancellation);
-        }
-
-        grainState.ETag = new StateTag(version, view).Text;
+            : target.WriteAsync(nameOf(stateName, grain), VersionOf(grainState.ETag), bytes);
     }
 
     private async ValueTask<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain, CancellationToken cancellation) =>

@@ -137,10 +137,16 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
             return new DocumentVersion(found.Version, found.Content);
         }
 
-        public async Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes)
+        /// <remarks>Not async, because each such layer costs a write about 400 bytes and a task of the grain's scheduler.</remarks>
+        public Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes)
         {
             owner.RequireFit(name, bytes);
-            return await owner.Cleared![await owner.PlaceOfAsync(name)].WriteAsync(holder, name, version, bytes) is { IsDone: true } written ? written.Version : null;
+            ValueTask<int> place = owner.PlaceOfAsync(name);
+            return place.IsCompletedSuccessfully ? WriteTo(place.Result) : WriteLaterAsync();
+
+            Task<long?> WriteTo(int group) => owner.Cleared![group].WriteAsync(holder, name, version, bytes);
+
+            async Task<long?> WriteLaterAsync() => await WriteTo(await place);
         }
 
         public async Task<bool> RemoveAsync(string name, long version) =>
