@@ -43,55 +43,17 @@ internal sealed class ProcessCommands : ICommandGroup
             new Command(action, description) { _nodes },
             async (run, cancellation) =>
             {
-                IReadOnlyList<string> names = NodeArgument.WithoutRepeats(NodeArgument.ParseList(run.Get(_nodes)));
-                if (names.Contains(NodeArgument.Others))
-                {
-                    // The host needs the whole list to know the others.
-                    names = [string.Join(',', names)];
-                }
-
-                List<Answer<ControlAnswer>> answers = await ChangeEachAsync(run, action, names, cancellation);
+                // One request, so that the host checks all names before it changes a node.
+                NodeRequest request = new(string.Join(',', NodeArgument.WithoutRepeats(NodeArgument.ParseList(run.Get(_nodes)))));
+                ElectionWait wait = new(run, await run.ConnectAsync(cancellation));
+                Answer<ControlAnswer> answer = await wait.ControlAsync(action, request, cancellation);
+                run.Narration.Line(Terminal.Clean(answer.Value.Message));
                 if (run.Json)
                 {
-                    // From the documents, where numbered nodes are numbers.
-                    var nodes = answers.SelectMany(static answer => answer.Document.GetProperty("nodes").EnumerateArray());
-                    run.Terminal.Json(new { action, nodes, success = true });
+                    // From the document, where numbered nodes are numbers.
+                    run.Terminal.Json(new { action, nodes = answer.Document.GetProperty("nodes"), success = true });
                 }
 
                 return ExitCode.Done;
             });
-
-    /// <summary>A node that refuses does not keep the command from the later ones. The last refusal ends the command.</summary>
-    private static async Task<List<Answer<ControlAnswer>>> ChangeEachAsync(
-        Invocation run, string action, IReadOnlyList<string> names, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        List<Answer<ControlAnswer>> answers = [];
-        RequestException? refusal = null;
-        foreach (string name in names)
-        {
-            try
-            {
-                answers.Add(await new ElectionWait(run, connection).ControlAsync(action, new NodeRequest(name), cancellation));
-
-                // At once: a later node may fail.
-                run.Narration.Line(Terminal.Clean(answers[^1].Value.Message));
-            }
-            catch (RequestException failure)
-            {
-                if (refusal is not null)
-                {
-                    run.Terminal.Complain(refusal);
-                }
-
-                refusal = failure;
-                if (failure.Reason is not (RequestFailure.Conflict or RequestFailure.Unavailable))
-                {
-                    throw;
-                }
-            }
-        }
-
-        return refusal is null ? answers : throw refusal;
-    }
 }

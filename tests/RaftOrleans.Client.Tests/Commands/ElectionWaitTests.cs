@@ -32,8 +32,6 @@ public sealed class ElectionWaitTests
     public async Task It_ends_with_its_timeout_and_names_the_cause(string command)
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
-
-        // In the other order, the follower could still elect the third node.
         await host.RaftAsync("crash follower leader");
 
         (await Raft.RunAsync(host.Options, [.. command.Split(' '), "--timeout", "300ms"]))

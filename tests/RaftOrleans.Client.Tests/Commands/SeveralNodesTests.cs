@@ -60,6 +60,19 @@ public sealed class SeveralNodesTests
         Assert.Empty((await host.Lab.Group("default").GetNetworkAsync()).Links);
     }
 
+    [Theory]
+    [InlineData("wipe n1,n7")]
+    [InlineData("crash n1 n7")]
+    [InlineData("pause leader n7")]
+    public async Task An_unknown_node_keeps_a_command_from_all_nodes(string command)
+    {
+        await using SimulatedHost host = await StartAsync();
+
+        (await Raft.RunAsync(host.Options, command.Split(' '))).EndsWith(2).Says("n7");
+
+        Assert.All((await host.Lab.Group("default").GetStatusAsync()).Nodes, static node => Assert.Equal(NodeHealth.Running, node.Health));
+    }
+
     private static async Task<SimulatedHost> StartAsync()
     {
         SimulatedHost host = await SimulatedHost.StartAsync(nodes: 4);
