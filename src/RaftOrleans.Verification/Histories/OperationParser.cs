@@ -11,6 +11,9 @@ internal sealed class OperationParser(HistoryFormat format)
 
     private readonly string?[] _raw = new string?[Fields.Length];
 
+    /// <summary>The places of the unknown names in the object.</summary>
+    private readonly List<Range> _remarks = [];
+
     private enum Field
     {
         Client,
@@ -34,7 +37,9 @@ internal sealed class OperationParser(HistoryFormat format)
         try
         {
             Array.Clear(_raw);
+            _remarks.Clear();
             Collect(utf8Json, number);
+            RequireClearRemarks(utf8Json, number);
             return Build(number);
         }
         catch (JsonException e)
@@ -66,9 +71,10 @@ internal sealed class OperationParser(HistoryFormat format)
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             int field = FindField(ref reader);
-            if (field < 0 && FindMistyped(reader.ValueSpan) is { } meant)
+            if (field < 0)
             {
-                throw new HistoryFormatException(format, number, reader.GetString(), $"is not a field; did you mean {meant}?");
+                int name = (int)reader.TokenStartIndex + 1;
+                _remarks.Add(name..(name + reader.ValueSpan.Length));
             }
 
             reader.Read();
@@ -105,23 +111,28 @@ internal sealed class OperationParser(HistoryFormat format)
         return -1;
     }
 
-    /// <summary>The field with the same letters in another case or order. Taking that for a remark would change the verdict.</summary>
-    private static string? FindMistyped(ReadOnlySpan<byte> name)
+    /// <summary>Three fields mean something by their absence, so a typo that passed as a remark would change the verdict.</summary>
+    private void RequireClearRemarks(ReadOnlySpan<byte> utf8Json, long number)
     {
-        foreach (string field in Fields)
+        bool isCas = Raw(Field.Function) == "\"cas\"";
+        foreach (Range remark in _remarks)
         {
-            // Most remarks fail the cheap tests, and a history may have millions.
-            if (field.Length == name.Length && field.Contains(char.ToLowerInvariant((char)name[^1]), StringComparison.Ordinal)
-                && field.Contains(char.ToLowerInvariant((char)name[0]), StringComparison.Ordinal)
-                && LettersOf(field).SequenceEqual(LettersOf(Encoding.UTF8.GetString(name))))
+            foreach (Field field in isCas ? (ReadOnlySpan<Field>)[Field.Return, Field.From, Field.Out] : [Field.Return])
             {
-                return field;
+                if (_raw[(int)field] is null && Encoding.UTF8.GetString(utf8Json[remark]) is var name && MayMean(name, field))
+                {
+                    throw new HistoryFormatException(format, number, name, $"is not a field; did you mean {Fields[(int)field]}?");
+                }
             }
         }
 
-        return null;
+        if (_remarks.Count > 0 && _raw[(int)Field.Return] is null && Raw(Field.Type) == "\"ok\"")
+        {
+            throw Wrong(Field.Return, "the time of the answer, or null if none came", number);
+        }
 
-        static IEnumerable<char> LettersOf(string word) => word.ToUpperInvariant().Order();
+        static bool MayMean(string name, Field field) =>
+            name.ToUpperInvariant().Order().SequenceEqual(Fields[(int)field].ToUpperInvariant().Order());
     }
 
     private string Canonicalize(ReadOnlySpan<byte> json, long number, string name)
