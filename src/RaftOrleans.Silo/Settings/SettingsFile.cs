@@ -34,11 +34,11 @@ internal static class SettingsFile
             // AddJsonFile would replace invalid bytes silently.
             text = TextFile.Read(path);
             JsonUnicode.Check(text);
+
+            // The provider would merge a section that stands twice.
+            JsonDocument.Parse(text, WithoutDuplicates).Dispose();
             using MemoryStream json = new(Encoding.UTF8.GetBytes(text));
             IConfigurationRoot settings = new ConfigurationBuilder().AddJsonStream(json).Build();
-
-            // The provider merges a section that stands twice.
-            JsonDocument.Parse(text, WithoutDuplicates).Dispose();
             return new SettingsProvider(
                 from setting in settings.AsEnumerable()
                 where setting.Value is not null
@@ -48,15 +48,14 @@ internal static class SettingsFile
         {
             throw new SettingsException($"{path}, {exception.Message}");
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or FormatException)
+        catch (JsonException exception) when (exception.LineNumber is not null)
+        {
+            // The parser's message may quote the file, with its tokens.
+            throw new SettingsException($"{path}, {JsonProblem.Place(exception, text)}: this is not JSON");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or FormatException or JsonException)
         {
             throw new SettingsException(Diagnostic.Because($"{path} cannot be read", exception.Message));
-        }
-        catch (JsonException exception)
-        {
-            string reason = Prose.Clause(JsonProblem.Reason(exception));
-            string place = JsonProblem.Place(exception, text) is { Length: > 0 } known ? $", {known}" : "";
-            throw new SettingsException($"{path}{place}: this is not JSON, because {reason}");
         }
     }
 }

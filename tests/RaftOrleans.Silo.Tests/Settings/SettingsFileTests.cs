@@ -54,9 +54,9 @@ public sealed class SettingsFileTests : IDisposable
     [InlineData("{\n\"A\" 1}", ", line 2, column 5: this is not JSON")]
     [InlineData("{\"A\": 1", ", line 1, column 8: this is not JSON")]
     [InlineData("[1]", "silo.json cannot be read, because Top-level JSON element must be an object")]
-    [InlineData("{\"A\": 1, \"A\": 2}", "silo.json cannot be read, because a duplicate key 'A'")]
+    [InlineData("{\"A\": 1, \"A\": 2}", "silo.json cannot be read, because duplicate property 'A'")]
     [InlineData("{\"Ab\": 1, \"aB\": 2}", "silo.json cannot be read, because a duplicate key 'aB'")]
-    [InlineData("{\"A\": {\"B\": 1}, \"A\": {\"C\": 2}}", "silo.json: this is not JSON, because duplicate property 'A'")]
+    [InlineData("{\"A\": {\"B\": 1}, \"A\": {\"C\": 2}}", "silo.json cannot be read, because duplicate property 'A'")]
     public void What_cannot_be_read_is_said_with_its_place(string text, string error)
     {
         SettingsException exception = Assert.Throws<SettingsException>(() => Read(text));
@@ -72,7 +72,7 @@ public sealed class SettingsFileTests : IDisposable
     {
         string error = Assert.Single(Assert.Throws<SettingsException>(() => Read(text)).Errors);
 
-        Assert.EndsWith("...' is an invalid JSON literal", error, StringComparison.Ordinal);
+        Assert.EndsWith(": this is not JSON", error, StringComparison.Ordinal);
         Assert.DoesNotContain("hidden", error, StringComparison.Ordinal);
     }
 
