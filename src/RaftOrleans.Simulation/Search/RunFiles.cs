@@ -14,7 +14,8 @@ internal static class RunFiles
         try
         {
             JsonUnicode.Check(json);
-            parsed = JsonElement.Parse(json, new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
+            parsed = JsonElement.Parse(
+                json, new() { AllowDuplicateProperties = false, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
             T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
             return whyNot(run) is { } problem
                 ? throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}")

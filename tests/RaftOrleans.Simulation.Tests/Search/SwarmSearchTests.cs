@@ -85,6 +85,7 @@ public sealed class SwarmSearchTests
     [InlineData("\"Clients\": ", "\"Clients\": -", "Clients is -")]
     [InlineData("\"HeartbeatInterval\": \"00:00:0", "\"HeartbeatInterval\": \"01:00:0", "HeartbeatInterval is 36")]
     [InlineData("\"Keys\": ", "\"Locks\": 1, \"Keys\": ", "Locks")]
+    [InlineData("\"Keys\": ", "\"Keys\": 1, \"Keys\": ", "property 'Keys'")]
     [InlineData("\"ThinkTime\": \"00", "\"ThinkTime\": \"-00", "ThinkTime is -00")]
     [InlineData("\"Schedule\": [", "\"Schedule\": [ null,", "a fault of its schedule is missing")]
     [InlineData("\"Schedule\": [", "\"Schedule\": [ { \"At\": \"00:00:01\", \"Kind\": \"None\", \"Number\": 1 },", "of no kind that can be planned")]
