@@ -64,25 +64,12 @@ public sealed class ControlCommandTests
     [Theory]
     [InlineData("crash n1 n3")]
     [InlineData("crash n1,n3")]
-    public async Task Several_nodes_are_crashed_one_after_the_other(string command)
+    public async Task Several_nodes_go_into_one_request(string command)
     {
         await using StubServer server = await Canned.ServerAsync();
 
         (await Raft.RunAsync(server, command.Split(' '))).Succeeds();
 
-        Assert.Equal(["n1", "n3"], server.Requests.Select(request => request["node"].GetString()!));
-    }
-
-    [Fact]
-    public async Task The_first_node_is_printed_before_the_second_one_fails()
-    {
-        await using StubServer server = await Canned.ServerAsync();
-        server.On("POST /api/control/crash", request => request["node"].GetString() == "n1"
-            ? StubAnswer.Json("""{"success":true,"message":"crashed n1","nodes":["n1"]}""")
-            : StubAnswer.Problem(404, "there is no node n9"));
-
-        Raft run = (await Raft.RunAsync(server, "crash", "n1", "n9")).EndsWith(2).Says("there is no node n9");
-
-        Assert.Equal("crashed n1", run.Lines.Single());
+        Assert.Equal(["n1,n3"], server.Requests.Select(request => request["node"].GetString()!));
     }
 }

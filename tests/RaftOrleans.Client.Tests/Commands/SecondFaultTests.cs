@@ -28,8 +28,7 @@ public sealed class SecondFaultTests
 
         Raft crash = await Raft.RunAsync(host.Options, "crash", "n1,n2,n3,n4");
 
-        Assert.Equal(1, crash.ExitCode);
-        Assert.Equal(["crashed n1", "crashed n4"], crash.Says("n2 cannot be crashed", "n3 cannot be crashed").Lines);
+        crash.EndsWith(1).Says("n2 cannot be crashed", "also failed for n3", "succeeded for n1 and n4");
         Assert.Contains("5 nodes, 1 running", (await host.RaftAsync("status")).Out, StringComparison.Ordinal);
     }
 
