@@ -42,6 +42,9 @@ internal sealed partial class ControlProcess : IControlProcess
 
     public TimeProvider Time { get; }
 
+    /// <summary>The nodes of an overloaded cluster slow down, so they get more time too.</summary>
+    public TimeSpan NodeTimeout => _services.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout);
+
     public bool HasHomes => _options.Placement == NodePlacement.Home;
 
     public IReadOnlyList<string> ActiveSilos => _nodes.ActiveSilos;
@@ -125,7 +128,7 @@ internal sealed partial class ControlProcess : IControlProcess
             bool hasSuccessor = Control.Members.Contains(former.Node.WithoutIncarnation());
             await ((hasSuccessor ? null : _disks?.ForgetAsync(GrainKeys.Of(_group, former.Node), former.Node.Incarnation)) ?? Task.CompletedTask);
             ISiloPost? silo = _services.GetRequiredService<SiloPosts>().Find(former.Silo);
-            await (silo?.DropNode(_group, former.Node).WaitAsync(_options.NodeTimeout, Time) ?? Task.CompletedTask);
+            await (silo?.DropNode(_group, former.Node).WaitAsync(NodeTimeout, Time) ?? Task.CompletedTask);
             return silo is not null;
         }
         catch (Exception failure) when (IsFailedCall(failure))
@@ -201,7 +204,7 @@ internal sealed partial class ControlProcess : IControlProcess
     /// <returns>Whether these have answered.</returns>
     public async Task<bool> TellAllAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
     {
-        TimeSpan timeout = within ?? _services.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout);
+        TimeSpan timeout = within ?? NodeTimeout;
         Task told = Task.WhenAll(Control.Members.Select(TellAsync));
         await told.EndsWithinAsync(timeout, Time);
         return told.IsCompletedSuccessfully;
@@ -217,7 +220,7 @@ internal sealed partial class ControlProcess : IControlProcess
         {
             await (await Control.FindMissingHomeAsync(node) is { } home
                 ? throw new SiloUnavailableException($"silo '{home}', the home of node {node} of group '{_group}', is not active")
-                : command(_grains.GetNode(_group, node)).WaitAsync(within ?? (IsExact ? StatusTimeout : _options.NodeTimeout), Time));
+                : command(_grains.GetNode(_group, node)).WaitAsync(within ?? (IsExact ? StatusTimeout : NodeTimeout), Time));
         }
         catch (Exception failure) when (IsFailedCall(failure))
         {
