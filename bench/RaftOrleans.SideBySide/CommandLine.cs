@@ -14,7 +14,8 @@ internal static class CommandLine
             Budgets(), Failover(), Outages(), Growth(), Snapshot(), StudyTable.Create(), ExactTable.Create(),
         };
         Array.ForEach([.. HostCommands.Create(), .. RehearsalCommands.Create()], root.Add);
-        AddCalls(root, [.. Catalog.AllStorages, .. Catalog.Groups], [.. Row.All.Select(static row => row.Name), IdleTable.RowName]);
+        string[] systems = [.. Catalog.AllStorages, .. Catalog.Providers, .. Catalog.Groups];
+        AddCalls(root, systems, [.. Row.All.Select(static row => row.Name), IdleTable.RowName]);
         return InvokeAsync(root, args);
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using dotnet_etcd;
 using Etcdserverpb;
+using Google.Protobuf;
 using Grpc.Core;
 
 namespace RaftOrleans.SideBySide;
@@ -8,6 +9,9 @@ namespace RaftOrleans.SideBySide;
 /// <summary>The client of etcd, with one gRPC connection to each member.</summary>
 internal sealed class EtcdTarget : ITarget
 {
+    /// <summary>Longer than the longest round.</summary>
+    private const int LeaseSeconds = 3_600;
+
     private readonly EtcdClient[] _members;
 
     public EtcdTarget(string[] urls)
@@ -22,7 +26,21 @@ internal sealed class EtcdTarget : ITarget
     {
         EtcdClient member = _members[job.Member];
         string value = Callers.Value(job.Bytes);
-        return job.Call is Call.Get ? GetAsync : key => member.PutAsync(Registry.KeyOf(key), value);
+        Lazy<Task<LeaseGrantResponse>> lease = new(() => member.LeaseGrantAsync(new LeaseGrantRequest { TTL = LeaseSeconds }));
+        return job.Call switch
+        {
+            Call.Get => GetAsync,
+            Call.Lock => LockAsync,
+            _ => key => member.PutAsync(Registry.KeyOf(key), value),
+        };
+
+        // The locks of a place share one lease, as those of a silo share one session.
+        async Task LockAsync(long key)
+        {
+            ByteString name = ByteString.CopyFromUtf8(Registry.KeyOf(key));
+            V3Lockpb.LockResponse held = await member.LockAsync(new V3Lockpb.LockRequest { Name = name, Lease = (await lease.Value).ID });
+            await member.UnlockAsync(new V3Lockpb.UnlockRequest { Key = held.Key });
+        }
 
         async Task GetAsync(long key)
         {

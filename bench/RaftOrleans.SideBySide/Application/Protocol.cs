@@ -1,7 +1,7 @@
 namespace RaftOrleans.SideBySide;
 
 /// <summary>What a worker process is.</summary>
-internal enum Role { RaftStorage, TypedGroup, PostgreSql, Redis, EtcdClient, FloorLeader, FloorFollower }
+internal enum Role { RaftStorage, TypedGroup, PostgreSql, Redis, EtcdClient, FloorLeader, FloorFollower, Locks }
 
 internal enum Call
 {
@@ -28,6 +28,18 @@ internal enum Call
 
     /// <summary><c>ReadStateAsync</c> of a state that exists, without a grain call.</summary>
     ReadState,
+
+    /// <summary>Confirms one event of a journaled grain.</summary>
+    Append,
+
+    /// <summary>Changes <see cref="Job.Grains"/> grains in one transaction.</summary>
+    Transact,
+
+    /// <summary>Updates the reminder of a grain.</summary>
+    Remind,
+
+    /// <summary>Takes a free lock and releases it.</summary>
+    Lock,
 }
 
 internal enum Question
@@ -65,6 +77,9 @@ internal sealed record Job(Call Call, int Bytes, int Keys)
     public long FirstKey { get; init; }
 
     public int Callers { get; init; } = 1;
+
+    /// <summary>The grains of one transaction.</summary>
+    public int Grains { get; init; }
 
     /// <summary>Without a length, the job uses each key once.</summary>
     public double? Seconds { get; init; }

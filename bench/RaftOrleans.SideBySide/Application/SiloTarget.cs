@@ -17,6 +17,9 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
     /// <summary>A silo's name is this prefix and the number of its process.</summary>
     public const string NamePrefix = "silo";
 
+    /// <summary>The setting that adds journals, transactions and reminders to a grain storage.</summary>
+    public const string AllProviders = nameof(AllProviders);
+
     /// <summary>A prime, whose multiples visit all stored states in a scattered order.</summary>
     private const long Stride = 1_000_003;
 
@@ -28,7 +31,7 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         HostApplicationBuilder builder = Host.CreateApplicationBuilder(
             new HostApplicationBuilderSettings { Args = settings, ContentRootPath = AppContext.BaseDirectory });
         builder.Logging.SetMinimumLevel(LogLevel.Warning).AddSimpleConsole(static console => console.TimestampFormat = "HH:mm:ss.fff ");
-        if (role is Role.RaftStorage or Role.TypedGroup)
+        if (role is Role.RaftStorage or Role.TypedGroup or Role.Locks)
         {
             builder.AddRaftSilo();
         }
@@ -37,9 +40,20 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         {
             builder.Services.AddRaftGroup<Registry>("registry");
         }
+        else if (role is Role.Locks)
+        {
+            builder.Services.AddRaftLocks();
+        }
         else
         {
-            builder.UseOrleans(silo => AddStorage(silo, role));
+            builder.UseOrleans(silo =>
+            {
+                AddStorage(silo, role);
+                if (silo.Configuration.GetValue<bool>(AllProviders))
+                {
+                    AddOtherProviders(silo, role);
+                }
+            });
         }
 
         IHost host = builder.Build();
@@ -50,7 +64,12 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
     public Func<long, Task> CallOf(Job job)
     {
         string value = Callers.Value(job.Bytes);
-        return job.Call is Call.Put or Call.Get or Call.Fill ? CallOfGroup(job.Call, value) : CallOfGrains(job, value);
+        return job.Call switch
+        {
+            Call.Put or Call.Get or Call.Fill => CallOfGroup(job.Call, value),
+            Call.Lock => CallOfLocks(),
+            _ => CallOfGrains(job, value),
+        };
     }
 
     public async Task<GroupState[]> GetGroupsAsync()
@@ -102,6 +121,18 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         });
     }
 
+    private static void AddOtherProviders(ISiloBuilder silo, Role role)
+    {
+        silo.UseTransactions().AddStateStorageBasedLogConsistencyProviderAsDefault();
+        if (role is Role.RaftStorage)
+        {
+            silo.UseRaftReminders();
+            return;
+        }
+
+        silo.UseAdoNetReminderService(table => (table.Invariant, table.ConnectionString) = (nameof(Npgsql), silo.Configuration["Database"]!));
+    }
+
     private static async Task ReadAsync(IGrainStorage storage, GrainId grain, int length)
     {
         GrainState<Document> document = new(new Document());
@@ -116,12 +147,17 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
     {
         IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
         IGrainStorage storage = services.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
+        ITransactionClient? transactions = services.GetService<ITransactionClient>();
         int shared = Contender.Three * job.Keys;
         return job.Call switch
         {
             Call.WriteState => key => grains.GetGrain<IDocumentGrain>(key).SaveAsync(value),
             Call.WriteShared => key =>
                 grains.GetGrain<ISharedDocumentGrain>(job.Seconds is null ? key : Random.Shared.Next(shared)).SaveAsync(value),
+            Call.Append => key => grains.GetGrain<IJournalGrain>(key).AppendAsync(value),
+            Call.Remind => key => grains.GetGrain<IAlarmGrain>(key).SetAsync(),
+            Call.Transact => key => transactions!.RunTransaction(TransactionOption.Create, () => Task.WhenAll(
+                Enumerable.Range(0, job.Grains).Select(grain => grains.GetGrain<IRevisionGrain>((key * job.Grains) + grain).RaiseAsync()))),
             Call.Activate => _ => ActivateAsync(grains, job),
             Call.ReadState => key => ReadAsync(storage, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), job.Bytes),
             _ => key => storage.WriteStateAsync(
@@ -138,6 +174,12 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         {
             throw new InvalidDataException($"grain {key} has not found its state");
         }
+    }
+
+    private Func<long, Task> CallOfLocks()
+    {
+        IRaftLocks locks = services.GetRequiredService<IRaftLocks>();
+        return async key => await (await locks.AcquireAsync(Registry.KeyOf(key))).DisposeAsync();
     }
 
     private Func<long, Task> CallOfGroup(Call call, string value)

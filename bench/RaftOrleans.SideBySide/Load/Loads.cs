@@ -59,7 +59,7 @@ internal static class Loads
     /// <summary>Writes each key once, so that grains are active and reads find values.</summary>
     public static Task PrepareAsync(this Contender system, Job job) => system.RunAsync(job with
     {
-        Call = job.Call switch { Call.Get => Call.Put, Call.ReadState => Call.WriteState, _ => job.Call },
+        Call = PreparationOf(job.Call),
         Callers = system is FloorProcesses ? 1 : PreparingCallers,
         Seconds = null,
     });
@@ -86,7 +86,7 @@ internal static class Loads
     public static async Task WarmUpAsync(this Contender system, IReadOnlyList<Job> jobs, double maxSeconds)
     {
         IEnumerable<Job> repeating = jobs.Where(static job => job.Call is not Call.Activate);
-        foreach (Job job in repeating.DistinctBy(static job => (job.Bytes, job.Call is Call.WriteShared)))
+        foreach (Job job in repeating.DistinctBy(static job => job with { Call = PreparationOf(job.Call), Callers = 1 }))
         {
             await system.PrepareAsync(job);
             if (job.Call is Call.WriteShared)
@@ -111,6 +111,8 @@ internal static class Loads
         string state = calm < needed ? "still compiling" : "warm";
         await Console.Error.WriteLineAsync($"{system.Title} is {state} after {clock.Elapsed.TotalSeconds:F0} s");
     }
+
+    private static Call PreparationOf(Call call) => call switch { Call.Get => Call.Put, Call.ReadState => Call.WriteState, _ => call };
 
     private static Task<T> AskAsync<T>(this Place place, Question question, Job job) =>
         place.Worker.AskAsync<T>(question, job with { Member = place.Member, FirstKey = job.FirstKey + ((long)place.Member * job.Keys) });

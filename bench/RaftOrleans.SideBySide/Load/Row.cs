@@ -24,30 +24,48 @@ internal sealed record Row(string Name, Job Job, string[] Systems, params Goal[]
     private static readonly Job LargeState = new(Call.WriteState, Bytes: 100 * 1024, Keys: 64) { FirstKey = 1_000_000 };
 
     private static readonly Job SharedState = SmallState with { Call = Call.WriteShared };
+    private static readonly Job Event = new(Call.Append, Bytes: 1024, Keys: 100) { Callers = 16 };
+    private static readonly Job Transaction = new(Call.Transact, Bytes: 0, Keys: 24) { Callers = 16, Grains = 2 };
+    private static readonly Job Reminder = new(Call.Remind, Bytes: 0, Keys: 1000) { Callers = 16 };
 
     private static readonly Goal OnDisk = new(Catalog.Raft, 0.8, Of: Catalog.RocksDb);
     private static readonly Goal AsFastAcrossZones = new(Catalog.PostgreSql, 1, With: Delays.Zones);
 
     public static IReadOnlyList<Row> All { get; } =
     [
-        Shared(callers: 1, loopback: 0.8, zones: 1, standbys: 1.44),
+        Shared(callers: 1, loopback: 0.85, zones: 1, standbys: 1.44),
         Shared(callers: 16, loopback: 1.2, zones: 1.2, standbys: 1.73),
-        Shared(callers: 256, loopback: 2.6, zones: 3, standbys: 3.36),
+        Shared(callers: 256, loopback: 3.5, zones: 3, standbys: 3.36),
         new("write-1", SmallState, Catalog.Storages),
         new("write-16", SmallState with { Callers = 16 }, Catalog.Storages),
         new("write-256", SmallState with { Callers = 256 }, Catalog.Storages),
-        new("write-large", LargeState with { Callers = 16 }, Catalog.Storages),
+        new("write-large", LargeState with { Callers = 16 }, Catalog.Storages, new Goal(Catalog.PostgreSql, 1.2, With: Delays.Loopback)),
         new("read-1", SmallState with { Call = Call.ReadState }, Catalog.Storages, OnDisk, AsFastAcrossZones),
         new("activate-1", SmallState with { Call = Call.Activate }, Catalog.Storages, OnDisk, AsFastAcrossZones),
         new("activate-16", SmallState with { Call = Call.Activate, Callers = 16 }, Catalog.Storages),
-        new("send-1", Command, Catalog.Groups),
+        new("journal", Event, Catalog.Providers),
+        new("journal-large", Event with { Bytes = 10 * Event.Bytes, FirstKey = 1_000_000 }, Catalog.Providers),
+        new("transaction", Transaction, Catalog.Providers),
+        new("transaction-large", Transaction with { Grains = 10 * Transaction.Grains, FirstKey = 1_000_000 }, Catalog.Providers),
+        new("reminder", Reminder, Catalog.Providers),
+        new("reminder-large", Reminder with { Keys = 10 * Reminder.Keys }, Catalog.Providers),
+        new("lock-1", Command with { Call = Call.Lock }, [Catalog.Locks, Catalog.Etcd]),
+        new("lock-10", Command with { Call = Call.Lock, Callers = 10 }, [Catalog.Locks, Catalog.Etcd]),
+        new("send-1", Command, [Catalog.Typed, Catalog.Etcd, Catalog.Floor]),
+        new("send-large", Command with { Bytes = 10 * Command.Bytes, FirstKey = 1_000_000 }, [Catalog.Typed, Catalog.Etcd]),
         new("send-256", Command with { Callers = 256 }, [Catalog.Typed, Catalog.Etcd]),
         new("ask-16", Command with { Call = Call.Get, Callers = 16 }, [Catalog.Typed, Catalog.Etcd]),
     ];
 
-    public string Title =>
-        $"{Subject}, {(Job.Bytes < 1024 ? $"{Job.Bytes} B" : $"{Job.Bytes / 1024} KB")},"
-        + $" {Job.Callers} {(Job.Callers == 1 ? "caller" : "callers")}";
+    public string Title => $"{Subject}, {Size}{Job.Callers} {(Job.Callers == 1 ? "caller" : "callers")}";
+
+    private string Size => Job.Call switch
+    {
+        Call.Lock => "",
+        Call.Transact => $"{Job.Grains} grains, ",
+        Call.Remind => $"{Contender.Three * Job.Keys:N0} reminders, ",
+        _ => Job.Bytes % 1024 == 0 ? $"{Job.Bytes / 1024} KB, " : $"{Job.Bytes:N0} B, ",
+    };
 
     private string Subject => Job.Call switch
     {
@@ -55,6 +73,10 @@ internal sealed record Row(string Name, Job Job, string[] Systems, params Goal[]
         Call.WriteState => "`WriteStateAsync`",
         Call.ReadState => "`ReadStateAsync`",
         Call.Activate => "first call of a grain",
+        Call.Append => "event of a journal",
+        Call.Transact => "transaction",
+        Call.Remind => "`RegisterOrUpdateReminder`",
+        Call.Lock => "lock and release",
         Call.Put => "`SendAsync`",
         _ => "`AskAsync`",
     };

@@ -10,7 +10,10 @@ internal static class Catalog
     public const string PostgreSql = "postgresql";
     public const string Standbys = "standbys";
     public const string Redis = "redis";
+    public const string RaftProviders = "raft-providers";
+    public const string PostgreSqlProviders = "postgresql-providers";
     public const string Typed = "typed";
+    public const string Locks = "locks";
     public const string Etcd = "etcd";
     public const string Floor = "floor";
 
@@ -23,8 +26,11 @@ internal static class Catalog
     /// <summary>The same and the systems with placement, which differ only for grains without a placement of their own.</summary>
     public static readonly string[] AllStorages = [Raft, RaftPlaced, RocksDb, RocksDbPlaced, PostgreSql, Standbys, Redis];
 
-    /// <summary>A typed group, and the systems that it is compared with.</summary>
-    public static readonly string[] Groups = [Typed, Etcd, Floor];
+    /// <summary>Silos that also have journals, transactions and reminders.</summary>
+    public static readonly string[] Providers = [RaftProviders, PostgreSqlProviders];
+
+    /// <summary>A typed group and locks, and the systems that they are compared with.</summary>
+    public static readonly string[] Groups = [Typed, Locks, Etcd, Floor];
 
     /// <param name="workspace">Where the system runs.</param>
     /// <param name="name">One of the names above.</param>
@@ -35,6 +41,9 @@ internal static class Catalog
         RocksDb => new RaftSilos(workspace, name, Role.RaftStorage, election, OnDisk),
         RaftPlaced => new RaftSilos(workspace, name, Role.RaftStorage, election, Placed),
         RocksDbPlaced => new RaftSilos(workspace, name, Role.RaftStorage, election, OnDisk, Placed),
+        RaftProviders => new RaftSilos(workspace, name, Role.RaftStorage, election, $"{SiloTarget.AllProviders}=true"),
+        PostgreSqlProviders => new PostgreSqlSilos(workspace, name, standbys: 0) { HasAllProviders = true },
+        Locks => new RaftSilos(workspace, name, Role.Locks, election),
         Typed => new RaftSilos(workspace, name, Role.TypedGroup, election),
         PostgreSql => new PostgreSqlSilos(workspace, name, standbys: 0),
         Standbys => new PostgreSqlSilos(workspace, name, standbys: 2),

@@ -1,11 +1,11 @@
 namespace RaftOrleans.SideBySide;
 
-/// <summary>Three founding silos with files, and either grain storage or a typed group. Only the given settings differ.</summary>
+/// <summary>Three founding silos with files, and grain storage, a typed group or locks. Only the given settings differ.</summary>
 internal sealed class RaftSilos(Workspace workspace, string name, Role role, ElectionTimes? election, params string[] settings)
     : Contender(workspace, name)
 {
     public override string Title =>
-        string.Join(", ", [role is Role.TypedGroup ? "typed group" : "Raft grain storage", .. settings])
+        string.Join(", ", [role switch { Role.TypedGroup => "typed group", Role.Locks => "Raft locks", _ => "Raft grain storage" }, .. settings])
         + (OtherBuild is null ? "" : ", other build");
 
     /// <summary>The same silos, run by this benchmark as another commit built it.</summary>

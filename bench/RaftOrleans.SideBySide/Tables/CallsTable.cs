@@ -4,7 +4,7 @@ namespace RaftOrleans.SideBySide;
 
 internal sealed record Timing(double Seconds, int Rounds, double WarmUpSeconds, double IdleSeconds);
 
-/// <summary>The calls of applications, side by side: one table for grain storage and one for a typed group.</summary>
+/// <summary>The calls of applications, side by side: one table each for grain storage, the other providers, and groups.</summary>
 internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing, int states, FileInfo? otherBuild)
 {
     /// <summary>Rounds that differ by this factor get a note.</summary>
@@ -21,6 +21,7 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
 
         // Only systems that are compared run together, because idle systems take processor time too.
         await CompareAsync(Catalog.AllStorages, Row.SmallState);
+        await CompareAsync(Catalog.Providers, Row.SmallState);
         await CompareAsync(Catalog.Groups, Row.Command);
         _idle?.Write();
     }
