@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
 using Orleans.Storage;
 using Orleans.Transactions;
 using RaftOrleans.Grains.Tests.Transfer;
@@ -55,7 +56,10 @@ public sealed class LateWriteTests
     [Fact]
     public async Task A_silo_that_does_not_know_of_its_death_takes_no_record_back()
     {
-        await using RaftTestSilos silos = await StartAsync(1);
+        // A silo that reads the list learns of its death, and stops.
+        await using RaftTestSilos silos = await StartAsync(1, configure: static services =>
+            services.PostConfigure<ClusterMembershipOptions>(static membership =>
+                membership.TableRefreshTimeout = membership.IAmAliveTablePublishTimeout = TimeSpan.FromDays(1)));
         (IServiceProvider services, IGrainStorage storage) = (silos[0].Services, StorageOf(silos[0]));
         GrainState<TransactionalStateRecord<Books>> successor = await ReadAsync<TransactionalStateRecord<Books>>(storage);
         IMembershipTable table = services.GetRequiredService<IMembershipTable>();
@@ -177,10 +181,12 @@ public sealed class LateWriteTests
         Assert.Equal(1101, await deposit(later)(1000));
     }
 
-    private Task<RaftTestSilos> StartAsync(int count, bool hasRaftDirectory = false) => RaftTestSilos.StartAsync(
+    private Task<RaftTestSilos> StartAsync(
+        int count, bool hasRaftDirectory = false, Action<IServiceCollection>? configure = null) => RaftTestSilos.StartAsync(
         count,
         silo =>
         {
+            configure?.Invoke(silo.Services);
             BankTests.AddBank(silo.AddRaftGrainStorage("raft"), hasRaftDirectory);
             silo.AddLogStorageBasedLogConsistencyProvider().AddStateStorageBasedLogConsistencyProvider();
             silo.Services.AddSingleton<IGrainStorage>(services => new Delaying(
