@@ -40,6 +40,6 @@ internal static partial class NumberedNodes
     [GeneratedRegex(
         """(?<!\w)'[^']*'|"[^"]*"|(?<noun>\b(node|leader|candidate) )?(?<![\w/.])n(?<number>[1-9][0-9]*(\.[0-9]+)?)\b""",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
-        matchTimeoutMilliseconds: 10_000)]
+        Timeout.Infinite)]
     private static partial Regex Names();
 }

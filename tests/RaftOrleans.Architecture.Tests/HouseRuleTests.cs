@@ -27,6 +27,18 @@ public class HouseRuleTests
         Assert.Distinct(classes);
     }
 
+    /// <summary>The limit counts real time, so a pause of the process would fail a match of ten letters.</summary>
+    [Fact]
+    public void No_pattern_has_a_time_limit() => Assert.Empty(Check("src", "*.cs", HouseRules.TimedPatterns));
+
+    [Theory]
+    [InlineData("""[GeneratedRegex("a{2}", RegexOptions.None, 1_000)]""", 1)]
+    [InlineData("[GeneratedRegex(\n  \"a\",\n  Plain,\n  matchTimeoutMilliseconds: LimitMs)]", 1)]
+    [InlineData("""[GeneratedRegex("a{2}", RegexOptions.None, Timeout.Infinite)]""", 0)]
+    [InlineData("""[GeneratedRegex("a{2}", RegexOptions.NonBacktracking)]""", 0)]
+    public void A_time_limit_is_found(string attribute, int violations) =>
+        Assert.Equal(violations, HouseRules.TimedPatterns("A.cs", $"{attribute}\n    private static partial Regex A();").Count());
+
     /// <summary>On Unix, the flush of .NET hides a failure.</summary>
     [Fact]
     public void Only_one_class_synchronises_files() => Assert.Equal(

@@ -26,6 +26,12 @@ internal static partial class HouseRules
     public static IEnumerable<string> ForeignNames(string file, string text) =>
         ForeignName().Matches(text).Select(match => $"{file} mentions {match.Value}.");
 
+    public static IEnumerable<string> TimedPatterns(string file, string text) =>
+        TimedPattern().Matches(text).Select(match => $"{file} limits the time of {match.Groups["name"].Value}; use Timeout.Infinite.");
+
+    [GeneratedRegex(@"(?:\d|Ms)\)\]\s+\w+ static partial Regex (?<name>\w+)")]
+    private static partial Regex TimedPattern();
+
     [GeneratedRegex(@"^    private (?:readonly )?[^(=;\r\n]* _\w+(?: =|;)", RegexOptions.Multiline)]
     private static partial Regex Field();
 

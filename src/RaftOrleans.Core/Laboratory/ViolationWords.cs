@@ -24,6 +24,6 @@ internal static partial class ViolationWords
     public static void Violated(this StepRecorder trace, TimeSpan time, Violation violation) =>
         trace.Done(time, NodeId.None, TraceEvents.Violation, $"{violation.Property}: {violation.Fact}; but {violation.Conflict}");
 
-    [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Position();
 }

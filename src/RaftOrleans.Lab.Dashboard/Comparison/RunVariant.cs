@@ -97,6 +97,6 @@ internal sealed partial record RunVariant(long? Seed, IReadOnlyList<KeyValuePair
 
     private GroupSpecification Change(GroupSpecification group) => ScenarioChanges.ApplyToGroup(group, Settings);
 
-    [GeneratedRegex(",(?![0-9])", RegexOptions.None, 1_000)]
+    [GeneratedRegex(",(?![0-9])", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex NextOption();
 }

@@ -57,7 +57,7 @@ internal sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int 
         }
     }
 
-    [GeneratedRegex("[0-9]+", RegexOptions.None, 1_000)]
+    [GeneratedRegex("[0-9]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Digits();
 
     private sealed record Row(GroupStatus Status, IReadOnlyList<string> Faults);

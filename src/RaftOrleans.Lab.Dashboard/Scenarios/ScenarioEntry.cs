@@ -5,8 +5,6 @@ namespace RaftOrleans.Lab.Dashboard;
 /// <summary>A scenario in the list.</summary>
 public sealed partial record ScenarioEntry
 {
-    private const int PatienceMs = 1_000;
-
     internal ScenarioEntry(string number, Scenario scenario) => (Number, Scenario, Lesson) = (number, scenario, Paragraphs(scenario));
 
     /// <summary>Its number in the list, as in <c>raft menu</c>.</summary>
@@ -59,13 +57,13 @@ public sealed partial record ScenarioEntry
         $"{Number} {Question} {Scenario.Name} {Scenario.Title} {string.Join(' ', Scenario.Worlds)} {string.Join(' ', Scenario.Model.Keys)} {string.Join(' ', Lesson)}"
             .Contains(word, StringComparison.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"\s+", RegexOptions.None, PatienceMs)]
+    [GeneratedRegex(@"\s+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Gaps();
 
     [GeneratedRegex(
         @"(?<work>paper|dissertation),\s([^;)]*,\s)?sections?\s(?<section>\d+(\.\d+)*)(\sand\s(?<section>\d+(\.\d+)*))?",
         RegexOptions.ExplicitCapture,
-        PatienceMs)]
+        Timeout.Infinite)]
     private static partial Regex References();
 }
 

@@ -16,6 +16,6 @@ public readonly partial record struct NodeNames(bool AreNumbers)
     /// <summary>A text that names nodes: <c>n2 votes for n1</c> or <c>Node 2 votes for node 1</c>.</summary>
     public string In(string text) => AreNumbers ? SentenceStart().Replace(NumberedNodes.InSentence(text), "N") : text;
 
-    [GeneratedRegex(@"(?<=^|[.?] )n(?=ode [0-9])", RegexOptions.None, 1_000)]
+    [GeneratedRegex(@"(?<=^|[.?] )n(?=ode [0-9])", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex SentenceStart();
 }

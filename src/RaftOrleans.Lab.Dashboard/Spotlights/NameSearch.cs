@@ -5,8 +5,6 @@ namespace RaftOrleans.Lab.Dashboard;
 /// <summary>Searches sentences for the nodes and entries of a group. Authors of scenarios write free text, so it carries no references.</summary>
 internal sealed partial class NameSearch(GroupStatus status, LogWindow? logs)
 {
-    private const int TimeoutMs = 1_000;
-
     private readonly HashSet<NodeId> _nodes = [];
     private readonly HashSet<(NodeId Node, long Index)> _entries = [];
     private readonly HashSet<string> _phrases = new(StringComparer.OrdinalIgnoreCase);
@@ -118,6 +116,7 @@ internal sealed partial class NameSearch(GroupStatus status, LogWindow? logs)
         return isFound;
     }
 
-    [GeneratedRegex(@"\b([Ee]ntry|entries from) (?<index>[0-9]{1,15})( of term (?<term>[0-9]{1,15}))?\b", RegexOptions.ExplicitCapture, TimeoutMs)]
+    [GeneratedRegex(
+        @"\b([Ee]ntry|entries from) (?<index>[0-9]{1,15})( of term (?<term>[0-9]{1,15}))?\b", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Index();
 }

@@ -75,6 +75,6 @@ internal static partial class GroupTexts
         _ => $"This cannot be changed while nodes are running, because {option.Reason}.",
     };
 
-    [GeneratedRegex(@"(?<![\w.,])(?<number>[0-9]{4,18})(?![\w.]|,[0-9])( bytes)?", RegexOptions.ExplicitCapture, 1_000)]
+    [GeneratedRegex(@"(?<![\w.,])(?<number>[0-9]{4,18})(?![\w.]|,[0-9])( bytes)?", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex LargeNumber();
 }

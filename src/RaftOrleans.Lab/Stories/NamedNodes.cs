@@ -5,8 +5,6 @@ namespace RaftOrleans.Lab;
 /// <summary>Replaces the names that a scenario gives to nodes, such as <c>L</c>, because every picture calls that node <c>n3</c>.</summary>
 internal static partial class NamedNodes
 {
-    private const int TimeoutMs = 1_000;
-
     /// <summary>Scripts without capitals, such as Chinese, put no space around a name.</summary>
     private const string InWord = @"[\w\--[\p{Lo}]]";
 
@@ -25,6 +23,6 @@ internal static partial class NamedNodes
     }
 
     /// <summary>The L of the French "L'ancien" is no name, and neither is a key in quotes.</summary>
-    [GeneratedRegex($@"(?<!{InWord}|')[A-Za-z]{InWord}*(?!{InWord}|['’](?!s\b)\w)", RegexOptions.CultureInvariant, TimeoutMs)]
+    [GeneratedRegex($@"(?<!{InWord}|')[A-Za-z]{InWord}*(?!{InWord}|['’](?!s\b)\w)", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Word();
 }

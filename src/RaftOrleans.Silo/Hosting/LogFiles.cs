@@ -128,6 +128,8 @@ internal static partial class GroupFolder
 
     // The files of the default group, and on Windows the names of devices and names that end with a point.
     [GeneratedRegex(
-        @"^(n\d+(\.\d+)?\.(txt|json|log|log\.old)|(con|prn|aux|nul|com\d|lpt\d)(\..*)?|.*\.)$", RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase, 1000)]
+        @"^(n\d+(\.\d+)?\.(txt|json|log|log\.old)|(con|prn|aux|nul|com\d|lpt\d)(\..*)?|.*\.)$",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase,
+        Timeout.Infinite)]
     private static partial Regex IsTaken();
 }

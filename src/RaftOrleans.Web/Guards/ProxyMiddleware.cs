@@ -70,6 +70,6 @@ internal sealed partial class ProxyMiddleware(RequestDelegate next, IOptions<Raf
         return IPAddress.IsLoopback(address) || _trusted.Any(network => network.Contains(address));
     }
 
-    [GeneratedRegex(@"^(/[A-Za-z0-9._~-]+)+$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^(/[A-Za-z0-9._~-]+)+$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex BasePath();
 }

@@ -137,9 +137,9 @@ internal static partial class ApiDescription
     private static string OperationId(string? method, string path) =>
         $"{method?.ToLowerInvariant()}_{NotAWord().Replace(path, "_").Trim('_')}";
 
-    [GeneratedRegex(@"\{\**(?<name>\w+)\}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\{\**(?<name>\w+)\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex PathParameter();
 
-    [GeneratedRegex(@"\W+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\W+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex NotAWord();
 }

@@ -241,10 +241,10 @@ internal static partial class ChartSvg
         string.Concat(text.Select(c => c < ' ' || char.IsSurrogate(c) || c >= '\uFFFE' ? '\uFFFD' : c));
 
     // Variables are for styles; in an attribute of its own not every reader takes them.
-    [GeneratedRegex("fill=\"(?<color>rgb\\(7,11,[0-9]+\\))\"", Plain, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("fill=\"(?<color>rgb\\(7,11,[0-9]+\\))\"", Plain, Timeout.Infinite)]
     private static partial Regex FillAttribute();
 
-    [GeneratedRegex("rgb\\(7,11,(?<number>[0-9]+)\\)", Plain, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("rgb\\(7,11,(?<number>[0-9]+)\\)", Plain, Timeout.Infinite)]
     private static partial Regex StandIn();
 
     private sealed class TickedAxis(double[] ticks) : LinearAxis

@@ -138,13 +138,13 @@ internal static partial class SvgText
         return svg.IndexOf('>', StringComparison.Ordinal) + 1;
     }
 
-    [GeneratedRegex(" id=\"(?<name>[^\"]*)\"", Plain, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(" id=\"(?<name>[^\"]*)\"", Plain, Timeout.Infinite)]
     private static partial Regex IdAttribute();
 
-    [GeneratedRegex("=\"url\\(#(?<name>[^)]*)\\)\"", Plain, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("=\"url\\(#(?<name>[^)]*)\\)\"", Plain, Timeout.Infinite)]
     private static partial Regex UrlReference();
 
-    [GeneratedRegex(" href=\"#(?<name>[^\"]*)\"", Plain, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(" href=\"#(?<name>[^\"]*)\"", Plain, Timeout.Infinite)]
     private static partial Regex HrefReference();
 }
 

@@ -13,6 +13,6 @@ internal static partial class AmountText
 
     public static string Bandwidth(long bytesPerSecond) => $"{GroupOptions.Format(bytesPerSecond / BytesPerMegabit)}Mbit";
 
-    [GeneratedRegex(@"^\s*(?<number>[0-9.]+) ?(?<prefix>[kKmMgG])(?:[bB]it(?:/s)?|bps|b/s)\s*$", RegexOptions.None, 1_000)]
+    [GeneratedRegex(@"^\s*(?<number>[0-9.]+) ?(?<prefix>[kKmMgG])(?:[bB]it(?:/s)?|bps|b/s)\s*$", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Rate();
 }
