@@ -21,7 +21,7 @@ internal sealed class GrammarDraw(long seed)
         (YamlMapShape)((YamlListShape)ScenarioGrammar.Root.Fields.Single(static field => field.Name == "steps").Shape).Item;
 
     /// <summary>They keep Raft's quorums, because the checks of a drawn run count majorities.</summary>
-    private static readonly RaftVariant[] MajorityVariants = [new PriorityElections(), new BackoffTimeouts()];
+    private static readonly RaftVariant[] MajorityVariants = [new PriorityElections(), new BackoffTimeouts(), new StretchedTimeouts()];
 
     private readonly DeterministicRandom _random = new((ulong)seed);
 
@@ -110,6 +110,7 @@ internal sealed class GrammarDraw(long seed)
         "loss" or "delay" or "jitter" when depth == 1 => field.Name == "loss" ? Pick(["0", "5%"]) : Pick(["0", "2ms", "10ms"]),
         "maxCommandBytes" => "2000",
         "variant" => Registered(Pick(MajorityVariants)),
+        "variantParameters" => "{ factor: 2 }",
         "rate" => Pick(["5", "40"]),
         "timeout" => Pick(["20ms", "150ms", "400ms"]),
         "think" => Pick(["5ms", "20ms", "150ms"]),
