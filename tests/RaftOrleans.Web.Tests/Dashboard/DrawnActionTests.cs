@@ -108,7 +108,10 @@ public sealed class DrawnActionTests
 
         Assert.Equal(voters, report.States!.Nodes.Select(static column => $"{column.Node}"));
         Assert.Null(report.FirstViolation);
-        Assert.Single(sample.Story, static line => line is { Kind: LabEventKind.Group, Name: "Created" });
+
+        // A full story has dropped its oldest lines.
+        int creations = sample.Story.Count(static line => line is { Kind: LabEventKind.Group, Name: "Created" });
+        Assert.InRange(creations, sample.Story.Count < GroupStory.Limit ? 1 : 0, 1);
         foreach ((int place, string voter) in voters.Index())
         {
             JsonElement node = await api.GetAsync($"/api/groups/default/nodes/{voter}/status");
