@@ -18,7 +18,8 @@ public sealed class DevelopmentTests : IDisposable
         await using (TestProcess second = Start("Tickets", _ports[1]))
         {
             Assert.Equal(("eve", "bob"), (await BuyAsync(first, "eve"), await BuyAsync(second, "bob")));
-            string data = Path.Combine(_home.FullName, "RaftOrleans", "Tickets", $"silo-{_ports[0]}");
+            string application = Assert.Single(Directory.GetDirectories(Path.Combine(_home.FullName, "RaftOrleans"), "Tickets-*"));
+            string data = Path.Combine(application, $"silo-{_ports[0]}");
             Assert.Contains($"keeps its data in {data}", first.Output, StringComparison.Ordinal);
             await first.KillAsync();
         }
