@@ -111,17 +111,18 @@ internal sealed class OperationParser(HistoryFormat format)
         return -1;
     }
 
-    /// <summary>Three fields mean something by their absence, so a typo that passed as a remark would change the verdict.</summary>
+    /// <summary>Several fields mean something by their absence, so a typo that passed as a remark would change the verdict.</summary>
     private void RequireClearRemarks(ReadOnlySpan<byte> utf8Json, long number)
     {
-        bool isCas = Raw(Field.Function) == "\"cas\"";
         foreach (Range remark in _remarks)
         {
-            foreach (Field field in isCas ? (ReadOnlySpan<Field>)[Field.Return, Field.From, Field.Out] : [Field.Return])
+            ReadOnlySpan<byte> bytes = utf8Json[remark];
+            for (int field = 0; field < Fields.Length; field++)
             {
-                if (_raw[(int)field] is null && Encoding.UTF8.GetString(utf8Json[remark]) is var name && MayMean(name, field))
+                if (_raw[field] is null && Fields[field].Length == bytes.Length
+                    && Encoding.UTF8.GetString(bytes) is var name && LettersOf(name).SequenceEqual(LettersOf(Fields[field])))
                 {
-                    throw new HistoryFormatException(format, number, name, $"is not a field; did you mean {Fields[(int)field]}?");
+                    throw new HistoryFormatException(format, number, name, $"is not a field; did you mean {Fields[field]}?");
                 }
             }
         }
@@ -131,8 +132,7 @@ internal sealed class OperationParser(HistoryFormat format)
             throw Wrong(Field.Return, "the time of the answer, or null if none came", number);
         }
 
-        static bool MayMean(string name, Field field) =>
-            name.ToUpperInvariant().Order().SequenceEqual(Fields[(int)field].ToUpperInvariant().Order());
+        static IEnumerable<char> LettersOf(string word) => word.ToUpperInvariant().Order();
     }
 
     private string Canonicalize(ReadOnlySpan<byte> json, long number, string name)

@@ -5,6 +5,8 @@ public sealed class MistypedFieldTests
     [Theory]
     [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"Ret":14,"type":"ok"}""", "ret")]
     [InlineData("""{"client":0,"f":"cas","key":"x","form":1,"value":2,"call":10,"ret":14,"type":"ok"}""", "from")]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"Type":"fail"}""", "type")]
+    [InlineData("""{"client":0,"f":"read","key":"x","call":10,"ret":14,"type":"ok","out":null,"Found":true}""", "found")]
     public void A_mistyped_field_is_rejected(string line, string meant) => Assert.EndsWith(
         $"did you mean {meant}?", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line)).Message, StringComparison.Ordinal);
 
