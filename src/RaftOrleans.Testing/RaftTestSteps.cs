@@ -14,7 +14,7 @@ public sealed class RaftTestSteps
     private readonly RaftTestGroup _group;
 
     /// <summary>The time tells them from the events of a later hold, whose numbers begin again.</summary>
-    private readonly ConcurrentBag<(long Id, TimeSpan At)> _delayed = [];
+    private readonly ConcurrentQueue<(long Id, TimeSpan At)> _delayed = [];
 
     internal RaftTestSteps(RaftTestGroup group) => _group = group;
 
@@ -73,7 +73,7 @@ public sealed class RaftTestSteps
     public async Task<PendingStep> DelayAsync(PendingStep message)
     {
         PendingStep delayed = await Hold.HoldAsync(IdOf(message), IWorldStepping.LongestHold);
-        _delayed.Add((delayed.Id, delayed.At));
+        _delayed.Enqueue((delayed.Id, delayed.At));
         return delayed;
     }
 

@@ -12,9 +12,6 @@ internal sealed class TestSetup : IDisposable
     /// <summary>A test may have chosen a short timeout in order to see it elapse.</summary>
     public static readonly TimeSpan DisposalTimeout = TimeSpan.FromMinutes(3);
 
-    /// <summary>Orleans would allocate a million slots for each silo, and every start of a silo collects the whole heap.</summary>
-    private const int CachedLocations = 10_000;
-
     /// <summary>As long as Orleans lets a call wait under a debugger.</summary>
     private static readonly TimeSpan DebuggedTimeout = TimeSpan.FromMinutes(30);
 
@@ -50,9 +47,6 @@ internal sealed class TestSetup : IDisposable
         ? timeout
         : throw new ArgumentOutOfRangeException(nameof(timeout), $"Timeout is {timeout}; it must be 1 ms to 1 day");
 
-    public static void UseSmallCache(IServiceCollection services) =>
-        services.SetDefaults<GrainDirectoryOptions>(static directory => directory.CacheSize = CachedLocations);
-
     /// <summary>Runs the application's set-up of a client.</summary>
     public void Configure(IClientBuilder client)
     {
@@ -73,7 +67,7 @@ internal sealed class TestSetup : IDisposable
 
         services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? _realTime));
         services.SetDefaults<ReminderOptions>(LoadAllOnFakeClock);
-        UseSmallCache(services);
+        DirectoryCaches.Limit(services);
         if (_realTime is RunningClock)
         {
             // Orleans measures these in real time. A breakpoint in Raft is first hit while the silos join.

@@ -39,6 +39,11 @@ public class HouseRuleTests
     public void A_time_limit_is_found(string attribute, int violations) =>
         Assert.Equal(violations, HouseRules.TimedPatterns("A.cs", $"{attribute}\n    private static partial Regex A();").Count());
 
+    /// <summary>Threads refer to the items of a bag. An item that leads back to the bag keeps both in memory, and its whole silo with them.</summary>
+    [Fact]
+    public void No_field_is_a_concurrent_bag() => Assert.Empty(
+        Check("src", "*.cs", static (file, text) => text.Contains("readonly ConcurrentBag<", StringComparison.Ordinal) ? [file] : []));
+
     /// <summary>On Unix, the flush of .NET hides a failure.</summary>
     [Fact]
     public void Only_one_class_synchronises_files() => Assert.Equal(

@@ -8,8 +8,8 @@ namespace RaftOrleans.Lab;
 [UnsupportedOSPlatform("browser")]
 public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
 {
-    private readonly ConcurrentBag<NodePrograms> _idle = [];
-    private readonly ConcurrentBag<NodePrograms> _all = [];
+    private readonly ConcurrentStack<NodePrograms> _idle = [];
+    private readonly ConcurrentQueue<NodePrograms> _all = [];
 
     /// <summary>The command as a line.</summary>
     public string Name { get; } = string.Join(' ', command);
@@ -29,10 +29,10 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
     {
         ArgumentNullException.ThrowIfNull(run);
         Limits.Cancellation.ThrowIfCancellationRequested();
-        if (!_idle.TryTake(out NodePrograms? programs))
+        if (!_idle.TryPop(out NodePrograms? programs))
         {
             programs = new NodePrograms(command);
-            _all.Add(programs);
+            _all.Enqueue(programs);
         }
 
         if (isNew)
@@ -51,7 +51,7 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
         }
         finally
         {
-            _idle.Add(programs);
+            _idle.Push(programs);
         }
     }
 

@@ -149,7 +149,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         // The cuts are closest to the socket, below the application's TLS.
         builder.Services.SetDefaults<SiloConnectionOptions>(
             connections => connections.ConfigureSiloOutboundConnection(new CutMiddleware(Network, self).AddTo));
-        TestSetup.UseSmallCache(builder.Services);
+        DirectoryCaches.Limit(builder.Services);
         Log.AddTo(builder.Services, NameOf(silo));
         process.AddTo(builder.Services);
         IHost host = builder.Build();

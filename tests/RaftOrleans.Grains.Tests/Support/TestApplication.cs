@@ -11,7 +11,7 @@ internal static class TestApplication
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         Array.ForEach(settings, setting => builder.Configuration[setting.Key] = setting.Value);
-        TestSetup.UseSmallCache(builder.Services);
+        DirectoryCaches.Limit(builder.Services);
         return builder;
     }
 

@@ -12,7 +12,7 @@ using RaftOrleans.Grains.Tests.Typed;
 [assembly: CollectionBehavior(MaxParallelThreads = 8)]
 [assembly: TestCollectionOrderer(LongestFirst.TypeName, "RaftOrleans.Grains.Tests")]
 
-// The tests of hosting come last. They create silos that never start, which Orleans keeps in memory, and each new silo forces a full garbage collection.
+// The tests of hosting come last. They create many silos that never start, and each new silo forces a full garbage collection.
 [assembly: LongCollections(
     nameof(SelfRepairTests), nameof(SiloOnFiles), nameof(ContractSilos), nameof(SilosFromOutside), nameof(BackupTests), nameof(UpgradeTests),
     nameof(ThreeSilos), nameof(SeatTests), nameof(FoundingGroupTests), nameof(RolloutTests), nameof(GroupContractSilo), nameof(FaultContractSilo),

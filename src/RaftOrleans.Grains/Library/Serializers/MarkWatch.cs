@@ -19,7 +19,7 @@ internal sealed partial class MarkWatch(ILogger<MarkWatch> logger, [Clock] TimeP
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     private readonly ILogger _logger = new GuardedLogger(logger);
-    private readonly ConcurrentBag<(StateSerializer States, DocumentClient Group)> _groups = [];
+    private readonly ConcurrentQueue<(StateSerializer States, DocumentClient Group)> _groups = [];
     private readonly ConcurrentDictionary<string, bool> _findings = new(StringComparer.Ordinal);
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _searches;
@@ -27,7 +27,7 @@ internal sealed partial class MarkWatch(ILogger<MarkWatch> logger, [Clock] TimeP
     /// <summary>Completes when all groups have been checked.</summary>
     public Task Done => _done.Task;
 
-    public void Add(StateSerializer states, DocumentClient group) => _groups.Add((states, group));
+    public void Add(StateSerializer states, DocumentClient group) => _groups.Enqueue((states, group));
 
     /// <returns>Null unless there is a reason to hold a rollout.</returns>
     public async Task<string?> FindObstacleAsync(CancellationToken cancellation)

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>Runs work that may take long outside the turns of nodes, and leaves the thread pool enough threads for their heartbeats.</summary>
@@ -109,10 +111,19 @@ internal static class BackgroundThreads
     private static void Serve()
     {
         WaitUntilNeeded();
-        while (Take() is { } work)
+        while (TryRunNext())
         {
-            work();
+            // Each piece of work has had its own frame.
         }
+    }
+
+    /// <summary>A method of its own, so that an idle thread does not keep its last work in memory, with all that it refers to.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool TryRunNext()
+    {
+        Action? work = Take();
+        work?.Invoke();
+        return work is not null;
     }
 
     private static void WaitUntilNeeded()
