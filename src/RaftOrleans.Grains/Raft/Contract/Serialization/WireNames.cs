@@ -41,8 +41,14 @@ internal sealed partial class WireNames(IServiceProvider services) : ITypeConver
     public bool TryFormat(Type type, out string formatted)
     {
         // Orleans asks with each GetGrain of the application, so foreign types must cost next to nothing.
-        string present = NamesMoved(type) ? RuntimeTypeNameFormatter.Format(type) : "";
-        formatted = present is "" ? present : ToWire(present);
+        if (!NamesMoved(type))
+        {
+            formatted = null!;
+            return false;
+        }
+
+        string present = RuntimeTypeNameFormatter.Format(type);
+        formatted = ToWire(present);
         return formatted != present;
     }
 
