@@ -52,4 +52,10 @@ internal static class SettingKeys
         ["Raft:GatewayPort"] = GatewayPort,
         ["Raft:Silos"] = Silos,
     };
+
+    /// <summary>Whether a key lies below a section that only the host has, or is a setting of another section.</summary>
+    /// <remarks>The console's <c>RAFT_CLUSTER_ID</c> and the variables of a Kubernetes service also begin like sections.</remarks>
+    public static bool IsInSection(string key) => key.Split(':') is [var section, _, ..]
+        && (((string[])["Raft", Groups, Orleans, Logging, ConnectionStrings]).Contains(section, StringComparer.OrdinalIgnoreCase)
+            || Setting.Of(new SiloSettings()).Any(setting => setting.Key.Equals(key, StringComparison.OrdinalIgnoreCase)));
 }

@@ -19,6 +19,28 @@ public sealed class SettingsEnvironmentTests
     public void Variables_of_other_programs_are_left_alone() =>
         Assert.Empty(Read(("RAFT_SERVER", "x"), ("RAFT_SECRET", "x"), ("RAFT_TLS_CA", "x"), ("RAFT_HOME", "x"), ("RAFT_", "x")).All());
 
+    [Theory]
+    [InlineData("RAFT_Http_Token", "RAFT_Http__Token")]
+    [InlineData("RAFT_HTTP_PORT", "RAFT_HTTP__PORT")]
+    [InlineData("RAFT_Raft_Data", "RAFT_Raft__Data")]
+    [InlineData("RAFT_Groups_0_Nodes", "RAFT_Groups__0__Nodes")]
+    [InlineData("Raft__Secret", "RAFT_Raft__Secret")]
+    public void A_variable_that_looks_like_a_setting_gets_a_warning_unless_the_right_one_is_set(string variable, string meant)
+    {
+        Assert.Equal(
+            [$"the host ignores the variable {variable}; name it {meant} if it is meant for the host"],
+            SettingsProvider.Warnings(new Hashtable { [variable] = "x" }));
+        Assert.Empty(SettingsProvider.Warnings(new Hashtable { [variable] = "x", [meant] = "y" }));
+    }
+
+    [Theory]
+    [InlineData("RAFT_CLUSTER_ID")]
+    [InlineData("RAFT_NODE_DIRECTORY")]
+    [InlineData("RAFT_HTTP_SERVICE_HOST")]
+    [InlineData("RAFT_SEED")]
+    [InlineData("RAFT_Http__Port")]
+    public void Other_variables_get_no_warning(string variable) => Assert.Empty(SettingsProvider.Warnings(new Hashtable { [variable] = "x" }));
+
     private static IConfigurationRoot Read(params (string Name, string Value)[] variables)
     {
         Hashtable environment = [];
