@@ -155,6 +155,31 @@ public sealed class FirstHomesTests
         Assert.Equal(homes, cluster.Homes);
     }
 
+    [Theory]
+    [InlineData("ABC", true, "ABC")]
+    [InlineData("BCD", true, "BCD")]
+    [InlineData("BC", false, "BBC")]
+    [InlineData("BC", true, null)]
+    public async Task An_operator_replaces_a_node_only_if_a_running_silo_can_take_it(string silos, bool keepsSpread, string? homes)
+    {
+        Surroundings cluster = new("ABC") { KeepsSpread = keepsSpread };
+        await cluster.Control.CreateAsync(Group(3));
+        (GroupRecord before, cluster.Silos) = (cluster.Control.Record, silos);
+        NodeId node = NodeId.Of(before.Homes.Single(static home => home.Value == "A").Key);
+
+        Task replacing = cluster.Control.RenewAsync(node, isReplaced: true, static record => record);
+
+        if (homes is null)
+        {
+            Assert.Contains("its silo 'A' is down", (await Assert.ThrowsAsync<LabException>(() => replacing)).Message, StringComparison.Ordinal);
+            Assert.Same(before, cluster.Control.Record);
+            return;
+        }
+
+        await replacing;
+        Assert.Equal(homes, cluster.Homes);
+    }
+
     private static GroupSpecification Group(int nodes) => new() { Name = "tally", Nodes = nodes, StateMachine = Machine };
 
     /// <summary>Silos whose nodes never answer.</summary>

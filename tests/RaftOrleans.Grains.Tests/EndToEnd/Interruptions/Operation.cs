@@ -32,6 +32,7 @@ internal sealed record Operation(Func<OperatedCluster, CancellationToken, Task> 
             ReplacedNode.ReplaceAsync(on.Lab, on.Lab.Group("sum"), on.Chosen, TimeSpan.FromMinutes(1), stop))
         {
             LosesChosen = true,
+            NeedsThreeSilos = true,
             NeedsLeaders = true,
             Check = static async on =>
                 Assert.DoesNotContain(on.Chosen, GroupMembers.Of((await on.Groups.Group("sum").GetStatusAsync()).Nodes).All),
