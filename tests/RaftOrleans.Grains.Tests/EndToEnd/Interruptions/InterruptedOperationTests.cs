@@ -72,6 +72,11 @@ public abstract class InterruptedOperationTests(ITestOutputHelper output)
             await ExchangeAsync(cluster, lost);
             await cluster.UntilHealthyAsync();
         }
+        else if (mishap == Mishap.SiloIsLost && operation.NeedsFreeSilo)
+        {
+            await cluster.AddAsync();
+            await cluster.UntilListedAsync();
+        }
 
         await cluster.Silos.UntilAsync(report => !operation.NeedsLeaders || report.GroupsWithoutLeader == 0, "all groups have leaders");
         await UnlessDoneAsync(operation.Command(cluster, CancellationToken.None), operation.WhenDone);

@@ -32,7 +32,7 @@ internal sealed record Operation(Func<OperatedCluster, CancellationToken, Task> 
             ReplacedNode.ReplaceAsync(on.Lab, on.Lab.Group("sum"), on.Chosen, TimeSpan.FromMinutes(1), stop))
         {
             LosesChosen = true,
-            NeedsThreeSilos = true,
+            NeedsFreeSilo = true,
             NeedsLeaders = true,
             Check = static async on =>
                 Assert.DoesNotContain(on.Chosen, GroupMembers.Of((await on.Groups.Group("sum").GetStatusAsync()).Nodes).All),
@@ -98,6 +98,9 @@ internal sealed record Operation(Func<OperatedCluster, CancellationToken, Task> 
 
     /// <summary>Whether the manual asks for the exchange of a lost silo first.</summary>
     public bool NeedsThreeSilos { get; init; }
+
+    /// <summary>Whether the manual asks for a new silo in place of a lost one first.</summary>
+    public bool NeedsFreeSilo { get; init; }
 
     /// <summary>Whether the command refuses until the nodes run.</summary>
     public bool NeedsLeaders { get; init; }
