@@ -68,12 +68,24 @@ internal sealed partial class GroupControl
         ContinueRepair();
     }
 
-    /// <summary>Stores the next incarnation of a node for a user. It takes over from a replacement of the same node, and waits for any other.</summary>
+    /// <summary>As <see cref="BeginNextAsync"/>, for a user. A replacement that could not end would only cost the group a member.</summary>
+    /// <exception cref="LabException">Another replacement does not end in time, or no running silo can take this one.</exception>
+    public Task<(NodeId Node, bool IsMoved)> RenewAsync(NodeId node, bool isReplaced, Func<GroupRecord, GroupRecord> also) => BeginNextAsync(
+        node,
+        isReplaced,
+        record => isReplaced && _process.HasHomes && record.Replacement!.Repair is { To: not "" } repair && !_process.ActiveSilos.Contains(repair.To)
+            ? throw new LabException(LabFailure.Conflict, new Diagnostic(
+                $"{repair.Node} of group '{Name}' cannot be replaced now, and keeps its disk",
+                $"its silo '{repair.From}' is down, and no other silo can take the node",
+                "start that silo or a new one, and repeat the command"))
+            : also(record));
+
+    /// <summary>Stores the next incarnation of a node. It takes over from a replacement of the same node, and waits for any other.</summary>
     /// <param name="isReplaced">Whether the control makes it a member in the place of the earlier one, from <see cref="ContinueRepair"/> on.</param>
     /// <param name="also">More to store with it.</param>
     /// <returns>The new member, and whether it has another home.</returns>
-    /// <exception cref="LabException">Another replacement does not end in time, or no running silo can take this one.</exception>
-    public async Task<(NodeId Node, bool IsMoved)> RenewAsync(NodeId node, bool isReplaced, Func<GroupRecord, GroupRecord> also)
+    /// <exception cref="LabException">Another replacement does not end in time.</exception>
+    private async Task<(NodeId Node, bool IsMoved)> BeginNextAsync(NodeId node, bool isReplaced, Func<GroupRecord, GroupRecord> also)
     {
         if (isReplaced && IsInTheWay(Record.Replacement))
         {
@@ -96,14 +108,6 @@ internal sealed partial class GroupControl
                     LabFailure.NotFound, $"group '{Name}' has no node {node} any more; it has {string.Join(", ", Members)}");
             string home = record.Homes.GetValueOrDefault(node.Number, "");
             NodeRepair repair = new(Name, old, home, BetterHome(record, home, hosts), RepairReason.DiskLost);
-            if (isReplaced && _process.HasHomes && home.Length > 0 && !_process.ActiveSilos.Contains(repair.To))
-            {
-                throw new LabException(LabFailure.Conflict, new Diagnostic(
-                    $"{old} of group '{Name}' cannot be replaced now, and keeps its disk",
-                    $"its silo '{home}' is down, and no other silo can take the node",
-                    "start that silo or a new one, and repeat the command"));
-            }
-
             renewed = (old.NextIncarnation(), repair.To != home);
             GroupRecord next = record.Begin(new Replacement(repair, renewed.Node) { Cause = "by an operator" });
             return also(isReplaced ? next : next.End(NodeId.None));

@@ -81,7 +81,7 @@ internal sealed partial class GroupControl
                 return null;
             }
 
-            await RenewAsync(mark.Seed, isReplaced: true, record => record.Restore == mark
+            await BeginNextAsync(mark.Seed, isReplaced: true, record => record.Restore == mark
                 ? record
                 : throw new LabException(LabFailure.Unavailable, $"the restore of group '{Name}' has continued meanwhile"));
         }

@@ -180,9 +180,24 @@ public sealed class FirstHomesTests
         Assert.Equal(homes, cluster.Homes);
     }
 
+    [Fact]
+    public async Task A_restore_gives_up_a_seed_whose_silo_is_lost_although_no_silo_is_free()
+    {
+        Surroundings cluster = new("ABC") { HasEmptyNodes = true };
+        await cluster.Control.CreateAsync(Group(3));
+        RestoreOrder order = new(Group(3), Guid.Empty, Guid.NewGuid(), cluster.Control.Standing!.Identity);
+        NodeId lost = (await cluster.Control.BeginRestoreAsync(order)).Seed;
+        cluster.Away = [cluster.Control.Record.Homes[lost.Number]];
+        cluster.Silos = cluster.Silos.Replace(cluster.Away[0], "", StringComparison.Ordinal);
+
+        RestoreMark again = await cluster.Control.BeginRestoreAsync(order);
+
+        Assert.Contains(cluster.Control.Record.Homes[again.Seed.Number], cluster.ActiveSilos);
+    }
+
     private static GroupSpecification Group(int nodes) => new() { Name = "tally", Nodes = nodes, StateMachine = Machine };
 
-    /// <summary>Silos whose nodes never answer.</summary>
+    /// <summary>Silos whose nodes do nothing.</summary>
     private sealed class Surroundings(string silos) : IControlProcess
     {
         private long _identity;
@@ -193,7 +208,10 @@ public sealed class FirstHomesTests
 
         public bool KeepsSpread { get; init; } = true;
 
-        public string[] Away { get; init; } = [];
+        public string[] Away { get; set; } = [];
+
+        /// <summary>Whether the nodes of running silos answer, each with an empty disk.</summary>
+        public bool HasEmptyNodes { get; init; }
 
         /// <summary>The silo that runs 0.6.0.</summary>
         public char? Earlier { get; init; }
@@ -224,7 +242,10 @@ public sealed class FirstHomesTests
 
         public Task<bool> DropDiskAsync(FormerMember former) => Task.FromResult(false);
 
-        public Task<NodeStatus?> GetStatusAsync(NodeId node) => Task.FromResult<NodeStatus?>(null);
+        public Task<NodeStatus?> GetStatusAsync(NodeId node) => Task.FromResult(
+            HasEmptyNodes && ActiveSilos.Contains(Control.Record.Homes[node.Number])
+                ? new NodeStatus { Id = Control.Record.Current(node.Number), Health = NodeHealth.Running, Membership = Membership.None }
+                : null);
 
         public Task<bool> WakeNodesAsync() => Task.FromResult(false);
 
