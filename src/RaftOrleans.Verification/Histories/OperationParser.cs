@@ -127,7 +127,7 @@ internal sealed class OperationParser(HistoryFormat format)
             }
         }
 
-        if (_remarks.Count > 0 && _raw[(int)Field.Return] is null && Raw(Field.Type) == "\"ok\"")
+        if (_remarks.Count > 0 && _raw[(int)Field.Return] is null && Raw(Field.Type) is null or "\"ok\"")
         {
             throw Wrong(Field.Return, "the time of the answer, or null if none came", number);
         }

@@ -10,19 +10,18 @@ public sealed class MistypedFieldTests
     public void A_mistyped_field_is_rejected(string line, string meant) => Assert.EndsWith(
         $"did you mean {meant}?", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line)).Message, StringComparison.Ordinal);
 
-    [Fact]
-    public void An_answer_whose_time_may_have_another_name_is_rejected()
-    {
-        const string line = """{"client":0,"f":"write","key":"x","value":1,"call":10,"retn":14,"type":"ok"}""";
-
+    [Theory]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"retn":14,"type":"ok"}""")]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"return":14,"status":"ok"}""")]
+    public void An_answer_whose_time_may_have_another_name_is_rejected(string line) =>
         Assert.Equal("ret", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line)).Field);
-    }
 
     [Theory]
     [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"type":"ok"}""")]
     [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"ret":null,"type":"ok","node":2}""")]
     [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"type":"info","error":"timeout"}""")]
-    [InlineData("""{"client":0,"f":"cas","key":"x","from":1,"form":"short","value":2,"call":10}""")]
+    [InlineData("""{"client":0,"f":"cas","key":"x","from":1,"form":"short","value":2,"call":10,"ret":null}""")]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10}""")]
     public void An_operation_without_an_answer_stays_open(string line) =>
         Assert.True(Assert.Single(HistoryText.Parse(line).Operations).IsOpen);
 
