@@ -22,6 +22,7 @@ public sealed class SettingsEnvironmentTests
     [Theory]
     [InlineData("RAFT_Http_Token", "RAFT_Http__Token")]
     [InlineData("RAFT_HTTP_PORT", "RAFT_HTTP__PORT")]
+    [InlineData("RAFT_Http_AllowedHosts_0", "RAFT_Http__AllowedHosts__0")]
     [InlineData("RAFT_Raft_Data", "RAFT_Raft__Data")]
     [InlineData("RAFT_Groups_0_Nodes", "RAFT_Groups__0__Nodes")]
     [InlineData("Raft__Secret", "RAFT_Raft__Secret")]
@@ -37,6 +38,8 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_CLUSTER_ID")]
     [InlineData("RAFT_NODE_DIRECTORY")]
     [InlineData("RAFT_HTTP_SERVICE_HOST")]
+    [InlineData("RAFT_ORLEANS_SERVICE_HOST")]
+    [InlineData("RAFT_GROUPS_PORT")]
     [InlineData("RAFT_SEED")]
     [InlineData("RAFT_Http__Port")]
     public void Other_variables_get_no_warning(string variable) => Assert.Empty(SettingsProvider.Warnings(new Hashtable { [variable] = "x" }));
