@@ -90,6 +90,6 @@ internal static partial class Words
     /// <summary>A number for HTML and SVG.</summary>
     public static string Number(double number) => number.ToString("0.####");
 
-    [GeneratedRegex(@"(?<index>\d+)@(?<term>\d+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"(?<!\d)(?<index>\d+)@(?<term>\d+)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Positions();
 }
