@@ -9,7 +9,7 @@ internal static class SiloProgram
         {
             if (new SiloCommandLine().Read(args, output) is { } arguments)
             {
-                await PrintAsync("warning", SettingsProvider.Warnings(Environment.GetEnvironmentVariables()));
+                await PrintAsync("warning", IgnoredVariables.Warnings(Environment.GetEnvironmentVariables()));
                 await new SiloHost(Load(arguments), output, error).RunAsync();
             }
 

@@ -12,7 +12,8 @@ internal static class LibrarySettings
         IEnumerable<string> backup = RaftBackupOptions.Names.Select(static name => $"{nameof(RaftSiloOptions.Backup)}:{name}");
         string[] keys = [.. RaftSiloKeys.Names.Concat(backup).Select(static name => $"{SettingNames.Section}:{name}")];
         reader.Accept(keys);
-        reader.Accept(reader.Places(SettingKeys.Members).Select(static place => FormattableString.Invariant($"{SettingKeys.Members}:{place}")));
+        reader.Accept(reader.Places(SettingKeys.Members).DefaultIfEmpty(0)
+            .Select(static place => FormattableString.Invariant($"{SettingKeys.Members}:{place}")));
         if (reader.IsEmptyList(SettingKeys.Members))
         {
             reader.Refuse(SettingKeys.Members, "at least one founding silo");

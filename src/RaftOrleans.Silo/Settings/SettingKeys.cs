@@ -52,12 +52,4 @@ internal static class SettingKeys
         ["Raft:GatewayPort"] = GatewayPort,
         ["Raft:Silos"] = Silos,
     };
-
-    /// <summary>Whether a key with a section belongs to a setting, a group or the library.</summary>
-    /// <remarks>A section alone says too little: the console's <c>RAFT_CLUSTER_ID</c> and the variables of a Kubernetes service have one too.</remarks>
-    public static bool IsInSection(string key) => key.Split(':') is [var section, var next, ..]
-        && (Is(section, "Raft") || (Is(section, Groups) && next.All(char.IsAsciiDigit)) || Synonyms.Values.Any(known => Is(key, known))
-            || Setting.Of(new SiloSettings()).Any(setting => Is(setting.About.IsList ? $"{section}:{next}" : key, setting.Key)));
-
-    private static bool Is(string key, string known) => key.Equals(known, StringComparison.OrdinalIgnoreCase);
 }

@@ -19,7 +19,7 @@ internal sealed record RawSetting(string Key, string Value, string Source)
 /// <summary>The settings of one place: the file, the environment or the command line. Errors name the source of each value.</summary>
 internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSource
 {
-    private const string Prefix = "RAFT_";
+    public const string Prefix = "RAFT_";
 
     private readonly Dictionary<string, RawSetting> _settings = new(StringComparer.OrdinalIgnoreCase);
 
@@ -66,34 +66,6 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
         let key = variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal)
         where key.Contains(':', StringComparison.Ordinal) || Spelling.Nearest(key, SettingKeys.TopLevel) is not null
         select new RawSetting(key, (string?)environment[variable] ?? "", variable));
-
-    /// <summary>Names the variables that look like a setting, such as <c>Raft__Secret</c> or <c>RAFT_Http_Token</c>, unless the host has its own.</summary>
-    /// <remarks>The host must not take them: they may be meant for an application that starts from the same shell, or come from Kubernetes.</remarks>
-    public static IEnumerable<string> Warnings(IDictionary environment)
-    {
-        string[] variables = [.. environment.Keys.Cast<string>().Order(StringComparer.Ordinal)];
-        return from variable in variables
-               let meant = FindMeant(variable)
-               where meant is not null && !variables.Contains(meant, StringComparer.OrdinalIgnoreCase)
-               select $"the host ignores the variable {variable}; name it {meant} if it is meant for the host";
-    }
-
-    /// <returns>The host's spelling of a variable that it does not take; null if the variable looks like no setting.</returns>
-    private static string? FindMeant(string variable)
-    {
-        if (!variable.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase))
-        {
-            return null;
-        }
-
-        if (variable.Contains("__", StringComparison.Ordinal))
-        {
-            return variable.StartsWith("Raft__", StringComparison.OrdinalIgnoreCase) ? Prefix + variable : null;
-        }
-
-        string key = variable[Prefix.Length..].Replace('_', ':');
-        return SettingKeys.IsInSection(key) ? Prefix + key.Replace(":", "__", StringComparison.Ordinal) : null;
-    }
 }
 
 internal static class ConfigurationExtensions

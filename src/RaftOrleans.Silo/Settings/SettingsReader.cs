@@ -53,6 +53,9 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
         return isEmpty;
     }
 
+    /// <summary>Whether this key has been read or accepted.</summary>
+    public bool Knows(string key) => _known.Contains(key);
+
     /// <summary>Accepts these keys, because the library reads them.</summary>
     public void Accept(IEnumerable<string> keys) => _known.UnionWith(keys);
 

@@ -14,6 +14,21 @@ internal static class SiloSettingsReader
     public static SiloSettings Read(IConfigurationRoot raw, string? file)
     {
         SettingsReader reader = new(raw);
+        SiloSettings settings = Read(reader, raw, file);
+        return reader.Errors.Count == 0 ? settings : throw new SettingsException(reader.Errors);
+    }
+
+    /// <summary>Whether the host or the library reads this key. Of a list, only the place 0 counts.</summary>
+    public static bool HasSetting(string key)
+    {
+        IConfigurationRoot none = new ConfigurationBuilder().Build();
+        SettingsReader reader = new(none);
+        Read(reader, none, file: null);
+        return reader.Knows(key);
+    }
+
+    private static SiloSettings Read(SettingsReader reader, IConfigurationRoot raw, string? file)
+    {
         SiloSettings settings = reader.Read(new SiloSettings { File = file, Raw = raw });
         settings.Raft = ReadRaft(reader);
         settings.Groups = ReadGroups(reader, settings.Raft with { Variant = LoadVariant(reader, settings) });
@@ -39,7 +54,7 @@ internal static class SiloSettingsReader
         }
 
         reader.RefuseUnknown();
-        return reader.Errors.Count == 0 ? settings : throw new SettingsException(reader.Errors);
+        return settings;
     }
 
     private static RaftOptions ReadRaft(SettingsReader reader)

@@ -25,13 +25,16 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_Http_AllowedHosts_0", "RAFT_Http__AllowedHosts__0")]
     [InlineData("RAFT_Raft_Data", "RAFT_Raft__Data")]
     [InlineData("RAFT_Groups_0_Nodes", "RAFT_Groups__0__Nodes")]
+    [InlineData("RAFT_Groups_12_Name", "RAFT_Groups__12__Name")]
+    [InlineData("RAFT_Raft_Members_2", "RAFT_Raft__Members__2")]
+    [InlineData("RAFT_Orleans_ServiceId", "RAFT_Orleans__ServiceId")]
     [InlineData("Raft__Secret", "RAFT_Raft__Secret")]
     public void A_variable_that_looks_like_a_setting_gets_a_warning_unless_the_right_one_is_set(string variable, string meant)
     {
         Assert.Equal(
             [$"the host ignores the variable {variable}; name it {meant} if it is meant for the host"],
-            SettingsProvider.Warnings(new Hashtable { [variable] = "x" }));
-        Assert.Empty(SettingsProvider.Warnings(new Hashtable { [variable] = "x", [meant] = "y" }));
+            IgnoredVariables.Warnings(new Hashtable { [variable] = "x" }));
+        Assert.Empty(IgnoredVariables.Warnings(new Hashtable { [variable] = "x", [meant] = "y" }));
     }
 
     [Theory]
@@ -40,9 +43,11 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_HTTP_SERVICE_HOST")]
     [InlineData("RAFT_ORLEANS_SERVICE_HOST")]
     [InlineData("RAFT_GROUPS_PORT")]
+    [InlineData("RAFT_RAFT_SERVICE_HOST")]
     [InlineData("RAFT_SEED")]
     [InlineData("RAFT_Http__Port")]
-    public void Other_variables_get_no_warning(string variable) => Assert.Empty(SettingsProvider.Warnings(new Hashtable { [variable] = "x" }));
+    public void Other_variables_get_no_warning(string variable) =>
+        Assert.Empty(IgnoredVariables.Warnings(new Hashtable { [variable] = "x" }));
 
     private static IConfigurationRoot Read(params (string Name, string Value)[] variables)
     {

@@ -1,0 +1,37 @@
+using System.Collections;
+
+namespace RaftOrleans.Silo;
+
+/// <summary>Variables that look like a setting of the host, such as <c>Raft__Secret</c> or <c>RAFT_Http_Token</c>.</summary>
+/// <remarks>The host must not take them: they may be meant for an application of the same shell, or come from Kubernetes.</remarks>
+internal static class IgnoredVariables
+{
+    private const string Prefix = SettingsProvider.Prefix;
+
+    /// <summary>Names each, unless the host has a variable of its own for that setting.</summary>
+    public static IEnumerable<string> Warnings(IDictionary environment)
+    {
+        string[] variables = [.. environment.Keys.Cast<string>().Order(StringComparer.Ordinal)];
+        return from variable in variables
+               where variable.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
+               let meant = FindMeant(variable)
+               where meant is not null && !variables.Contains(meant, StringComparer.OrdinalIgnoreCase)
+               select $"the host ignores the variable {variable}; name it {meant} if it is meant for the host";
+    }
+
+    /// <returns>The host's spelling of a variable that it does not take; null if the variable looks like no setting.</returns>
+    private static string? FindMeant(string variable)
+    {
+        if (variable.Contains("__", StringComparison.Ordinal))
+        {
+            return variable.StartsWith("Raft__", StringComparison.OrdinalIgnoreCase) ? Prefix + variable : null;
+        }
+
+        string[] parts = variable[Prefix.Length..].Split('_');
+        bool isSetting = parts.Length > 1 && SiloSettingsReader.HasSetting(string.Join(':', parts.Select(FirstPlace)));
+        return isSetting ? Prefix + string.Join("__", parts) : null;
+    }
+
+    /// <summary>All places of a list have the settings of its first.</summary>
+    private static string FirstPlace(string part) => part.Length > 0 && part.All(char.IsAsciiDigit) ? "0" : part;
+}
