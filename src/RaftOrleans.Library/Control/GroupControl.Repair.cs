@@ -68,17 +68,30 @@ internal sealed partial class GroupControl
         ContinueRepair();
     }
 
-    /// <summary>As <see cref="BeginNextAsync"/>, for a user. A replacement that could not end would only cost the group a member.</summary>
+    /// <summary>As <see cref="BeginNextAsync"/>, for a user.</summary>
+    /// <remarks>A replacement that could not end would only cost the group a member.</remarks>
     /// <exception cref="LabException">Another replacement does not end in time, or no running silo can take this one.</exception>
-    public Task<(NodeId Node, bool IsMoved)> RenewAsync(NodeId node, bool isReplaced, Func<GroupRecord, GroupRecord> also) => BeginNextAsync(
-        node,
-        isReplaced,
-        record => isReplaced && _process.HasHomes && record.Replacement!.Repair is { To: not "" } repair && !_process.ActiveSilos.Contains(repair.To)
-            ? throw new LabException(LabFailure.Conflict, new Diagnostic(
+    public Task<(NodeId Node, bool IsMoved)> RenewAsync(NodeId node, bool isReplaced, Func<GroupRecord, GroupRecord> also) =>
+        BeginNextAsync(node, isReplaced, record =>
+        {
+            if (isReplaced)
+            {
+                RequireRunningHome(record.Replacement!.Repair);
+            }
+
+            return also(record);
+        });
+
+    private void RequireRunningHome(NodeRepair repair)
+    {
+        if (_process.HasHomes && repair.To.Length > 0 && !_process.ActiveSilos.Contains(repair.To))
+        {
+            throw new LabException(LabFailure.Conflict, new Diagnostic(
                 $"{repair.Node} of group '{Name}' cannot be replaced now, and keeps its disk",
                 $"its silo '{repair.From}' is down, and no other silo can take the node",
-                "start that silo or a new one, and repeat the command"))
-            : also(record));
+                "start that silo or a new one, and repeat the command"));
+        }
+    }
 
     /// <summary>Stores the next incarnation of a node. It takes over from a replacement of the same node, and waits for any other.</summary>
     /// <param name="isReplaced">Whether the control makes it a member in the place of the earlier one, from <see cref="ContinueRepair"/> on.</param>

@@ -6,7 +6,7 @@ using Orleans.Configuration;
 namespace RaftOrleans.Testing;
 
 /// <summary>Keeps Orleans' caches of grain locations from filling the heap of a test process.</summary>
-/// <remarks>Each new silo collects the whole heap at least twice, and all other silos of the process stand still meanwhile.</remarks>
+/// <remarks>Each new silo collects the whole heap, and all other silos of the process stand still meanwhile.</remarks>
 internal static class DirectoryCaches
 {
     /// <summary>Orleans would allocate a million slots for each cache.</summary>
