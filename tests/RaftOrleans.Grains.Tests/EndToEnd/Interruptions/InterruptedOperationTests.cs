@@ -149,6 +149,28 @@ public sealed class InterruptedClusterTests(ITestOutputHelper output) : Interrup
     [InlineData("upgrade")]
     public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
 
+    [Fact]
+    public async Task A_replacement_without_a_running_silo_changes_nothing_and_works_with_a_new_one()
+    {
+        Operation replace = Operation.All["replace"];
+        await using OperatedCluster cluster = new(replace.FirstProgram);
+        await cluster.StartAsync();
+        cluster.Silos.Kill([OperatedCluster.ChosenSilo]);
+        await cluster.UntilLostAsync(OperatedCluster.ChosenSilo);
+        await cluster.Silos.UntilAsync(static report => report.GroupsWithoutLeader == 0, "all groups have leaders");
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => replace.Command(cluster, CancellationToken.None));
+
+        Assert.Contains("no other silo can take the node", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains(cluster.Chosen, (await cluster.Groups.Group("sum").GetStatusAsync()).Nodes.Select(static node => node.Id));
+
+        await cluster.AddAsync();
+        await cluster.UntilListedAsync();
+        await replace.Command(cluster, CancellationToken.None);
+        await replace.Check(cluster);
+        Assert.Equal(replace.Values, await cluster.Silos.ValuesAsync());
+    }
+
     /// <summary>The seat moves at about this step.</summary>
     [Fact]
     public Task A_removal_ends_although_another_founder_is_lost() => LoseSiloAsync("remove a silo", "after IControlGrain.Repair", 4);
