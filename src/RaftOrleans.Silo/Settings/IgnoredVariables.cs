@@ -8,6 +8,10 @@ internal static class IgnoredVariables
 {
     private const string Prefix = SettingsProvider.Prefix;
 
+    /// <summary>The host does not know the keys of these sections, and their names may have underscores.</summary>
+    private static readonly string[] OpenSections =
+        ["Orleans__Clustering", "Orleans__GrainStorage", "ConnectionStrings", "Logging__LogLevel"];
+
     /// <summary>Names each, unless the host has a variable of its own for that setting.</summary>
     public static IEnumerable<string> Warnings(IDictionary environment)
     {
@@ -22,15 +26,23 @@ internal static class IgnoredVariables
     /// <returns>The host's spelling of a variable that it does not take; null if the variable looks like no setting.</returns>
     private static string? FindMeant(string variable)
     {
-        if (variable.Contains("__", StringComparison.Ordinal))
+        if (variable.StartsWith("Raft__", StringComparison.OrdinalIgnoreCase))
         {
-            return variable.StartsWith("Raft__", StringComparison.OrdinalIgnoreCase) ? Prefix + variable : null;
+            return Prefix + variable;
         }
 
-        string[] parts = variable[Prefix.Length..].Split('_');
-        bool isSetting = parts.Length > 1 && SiloSettingsReader.HasSetting(string.Join(':', parts.Select(FirstPlace)));
-        return isSetting ? Prefix + string.Join("__", parts) : null;
+        string[] parts = variable[Prefix.Length..].Split('_', StringSplitOptions.RemoveEmptyEntries);
+        string meant = Prefix + string.Join("__", parts);
+        if (meant.Equals(variable, StringComparison.OrdinalIgnoreCase) || IsInOpenSection(variable))
+        {
+            return null;
+        }
+
+        return IsInOpenSection(meant) || SiloSettingsReader.HasSetting(string.Join(':', parts.Select(FirstPlace))) ? meant : null;
     }
+
+    private static bool IsInOpenSection(string variable) =>
+        OpenSections.Any(section => variable.StartsWith($"{Prefix}{section}__", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>All places of a list have the settings of its first.</summary>
     private static string FirstPlace(string part) => part.Length > 0 && part.All(char.IsAsciiDigit) ? "0" : part;

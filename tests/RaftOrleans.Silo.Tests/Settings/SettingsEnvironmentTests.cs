@@ -28,6 +28,11 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_Groups_12_Name", "RAFT_Groups__12__Name")]
     [InlineData("RAFT_Raft_Members_2", "RAFT_Raft__Members__2")]
     [InlineData("RAFT_Orleans_ServiceId", "RAFT_Orleans__ServiceId")]
+    [InlineData("RAFT_Orleans__Endpoints_SiloPort", "RAFT_Orleans__Endpoints__SiloPort")]
+    [InlineData("RAFT_Orleans_Clustering_ProviderType", "RAFT_Orleans__Clustering__ProviderType")]
+    [InlineData("RAFT_Orleans__Clustering_ProviderType", "RAFT_Orleans__Clustering__ProviderType")]
+    [InlineData("RAFT_ConnectionStrings_raft", "RAFT_ConnectionStrings__raft")]
+    [InlineData("RAFT_Logging_LogLevel_Default", "RAFT_Logging__LogLevel__Default")]
     [InlineData("Raft__Secret", "RAFT_Raft__Secret")]
     public void A_variable_that_looks_like_a_setting_gets_a_warning_unless_the_right_one_is_set(string variable, string meant)
     {
@@ -44,6 +49,10 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_ORLEANS_SERVICE_HOST")]
     [InlineData("RAFT_GROUPS_PORT")]
     [InlineData("RAFT_RAFT_SERVICE_HOST")]
+    [InlineData("RAFT_LOGGING_SERVICE_HOST")]
+    [InlineData("RAFT_ConnectionStrings__my_db")]
+    [InlineData("RAFT_Orleans__GrainStorage__my_store__ProviderType")]
+    [InlineData("RAFT_")]
     [InlineData("RAFT_SEED")]
     [InlineData("RAFT_Http__Port")]
     public void Other_variables_get_no_warning(string variable) =>
