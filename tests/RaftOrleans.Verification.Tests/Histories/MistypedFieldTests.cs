@@ -11,10 +11,15 @@ public sealed class MistypedFieldTests
         $"did you mean {meant}?", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line)).Message, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"retn":14,"type":"ok"}""")]
-    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"return":14,"status":"ok"}""")]
-    public void An_answer_whose_time_may_have_another_name_is_rejected(string line) =>
-        Assert.Equal("ret", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line)).Field);
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"retn":14,"type":"ok"}""", "retn")]
+    [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"return":14,"status":"ok"}""", "return")]
+    public void An_answer_whose_time_may_have_another_name_is_rejected(string line, string unknown)
+    {
+        HistoryFormatException refusal = Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(line));
+
+        Assert.Equal("ret", refusal.Field);
+        Assert.Contains($"the unknown field '{unknown}'", refusal.Message, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("""{"client":0,"f":"write","key":"x","value":1,"call":10,"type":"ok"}""")]
