@@ -10,7 +10,9 @@ internal static class IgnoredVariables
 
     /// <summary>The host does not know the keys of these sections, and their names may have underscores.</summary>
     private static readonly string[] OpenSections =
-        ["Orleans__Clustering", "Orleans__GrainStorage", "ConnectionStrings", "Logging__LogLevel"];
+        [SettingKeys.Clustering, $"{SettingKeys.Orleans}:GrainStorage", SettingKeys.ConnectionStrings, SettingKeys.LogLevels];
+
+    private static readonly Lazy<IReadOnlySet<string>> Keys = new(SiloSettingsReader.KnownKeys);
 
     /// <summary>Names each, unless the host has a variable of its own for that setting.</summary>
     public static IEnumerable<string> Warnings(IDictionary environment)
@@ -38,12 +40,15 @@ internal static class IgnoredVariables
             return null;
         }
 
-        return IsInOpenSection(meant) || SiloSettingsReader.HasSetting(string.Join(':', parts.Select(FirstPlace))) ? meant : null;
+        return IsInOpenSection(meant) || Keys.Value.Contains(string.Join(':', parts.Select(FirstPlace))) ? meant : null;
     }
 
-    private static bool IsInOpenSection(string variable) =>
-        OpenSections.Any(section => variable.StartsWith($"{Prefix}{section}__", StringComparison.OrdinalIgnoreCase));
+    private static bool IsInOpenSection(string variable)
+    {
+        string key = variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal);
+        return OpenSections.Any(section => key.StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase));
+    }
 
     /// <summary>All places of a list have the settings of its first.</summary>
-    private static string FirstPlace(string part) => part.Length > 0 && part.All(char.IsAsciiDigit) ? "0" : part;
+    private static string FirstPlace(string part) => part.All(char.IsAsciiDigit) ? "0" : part;
 }

@@ -40,6 +40,8 @@ internal static class SettingKeys
     /// <summary>The section that the logging of .NET reads.</summary>
     public const string Logging = "Logging";
 
+    public const string LogLevels = "Logging:LogLevel";
+
     public static IReadOnlyList<string> TopLevel { get; } = [World, NodePorts, Seed, Node, Variants, Variant];
 
     /// <summary>The keys of the library that mean the same as a key of the host.</summary>

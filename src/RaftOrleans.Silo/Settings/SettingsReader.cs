@@ -14,6 +14,9 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
     /// <summary>Everything that is wrong so far, a line each.</summary>
     public List<string> Errors { get; } = [];
 
+    /// <summary>The keys that have been read or accepted.</summary>
+    public IReadOnlySet<string> Known => _known;
+
     /// <summary>Sets the properties of an object that holds the defaults.</summary>
     /// <returns>The same object.</returns>
     public T Read<T>(T settings, string section = "")
@@ -52,9 +55,6 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
 
         return isEmpty;
     }
-
-    /// <summary>Whether this key has been read or accepted.</summary>
-    public bool Knows(string key) => _known.Contains(key);
 
     /// <summary>Accepts these keys, because the library reads them.</summary>
     public void Accept(IEnumerable<string> keys) => _known.UnionWith(keys);

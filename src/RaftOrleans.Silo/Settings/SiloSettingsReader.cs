@@ -18,13 +18,13 @@ internal static class SiloSettingsReader
         return reader.Errors.Count == 0 ? settings : throw new SettingsException(reader.Errors);
     }
 
-    /// <summary>Whether the host or the library reads this key. Of a list, only the place 0 counts.</summary>
-    public static bool HasSetting(string key)
+    /// <summary>The keys that the host or the library reads. Of a list, only the place 0 is among them.</summary>
+    public static IReadOnlySet<string> KnownKeys()
     {
         IConfigurationRoot none = new ConfigurationBuilder().Build();
         SettingsReader reader = new(none);
         Read(reader, none, file: null);
-        return reader.Knows(key);
+        return reader.Known;
     }
 
     private static SiloSettings Read(SettingsReader reader, IConfigurationRoot raw, string? file)
@@ -145,7 +145,7 @@ internal static class SiloSettingsReader
     /// <summary>.NET would name only the value.</summary>
     private static void CheckLogLevels(SettingsReader reader, IConfigurationRoot raw)
     {
-        foreach (IConfigurationSection level in raw.GetSection($"{SettingKeys.Logging}:LogLevel").GetChildren())
+        foreach (IConfigurationSection level in raw.GetSection(SettingKeys.LogLevels).GetChildren())
         {
             if (level.Value is { Length: > 0 } name && !Enum.TryParse(name, ignoreCase: true, out LogLevel _))
             {

@@ -1,3 +1,5 @@
+using System.Collections;
+
 namespace RaftOrleans.Silo.Tests;
 
 /// <summary>docs/reference/settings.md says what the code says.</summary>
@@ -32,6 +34,21 @@ public sealed class SettingsPageTests
         Assert.True(settings.Length > 35, $"only {settings.Length} settings were found");
         Assert.DoesNotContain(settings, setting => !page.Contains($"| `{setting.Key}{(setting.About.IsList ? ":0" : "")}` |", StringComparison.Ordinal));
         Assert.DoesNotContain(settings, static setting => !setting.About.Meaning.EndsWith('.'));
+    }
+
+    [Fact]
+    public void Every_key_of_the_tables_of_the_host_gets_a_warning_with_single_underscores()
+    {
+        string[] keys =
+        [
+            .. System.IO.File.ReadLines(File).SkipWhile(static line => line != "## The host")
+                .Where(static line => line.StartsWith("| `", StringComparison.Ordinal))
+                .Select(static row => row.Split('`')[1])
+                .Where(static key => key.Contains(':', StringComparison.Ordinal)),
+        ];
+
+        Assert.True(keys.Length > 60, $"only {keys.Length} keys were found");
+        Assert.All(keys, static key => Assert.Single(IgnoredVariables.Warnings(new Hashtable { [$"RAFT_{key.Replace(':', '_')}"] = "x" })));
     }
 
     [Fact]
