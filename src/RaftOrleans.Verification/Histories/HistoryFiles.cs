@@ -9,9 +9,9 @@ namespace RaftOrleans.Verification;
 /// </summary>
 /// <remarks>
 /// An operation is an object with the fields <c>client</c>, <c>f</c>, <c>key</c>, <c>value</c>, <c>from</c>, <c>call</c>, <c>ret</c>,
-/// <c>type</c> and <c>out</c>; harmless others are skipped. The field <c>found</c> of a read distinguishes a key with JSON null from an absent
-/// one (both have <c>out: null</c>). In a file without it the two count as the same, see <see cref="OperationHistory.NullIsAbsent"/>. A cas
-/// without <c>from</c> expects the key to be absent.
+/// <c>type</c> and <c>out</c>; harmless others are skipped. The field <c>found</c> of a read distinguishes a key with JSON null from an
+/// absent one (both have <c>out: null</c>). In a file without it the two count as the same, see
+/// <see cref="OperationHistory.NullIsAbsent"/>. A cas without <c>from</c> expects the key to be absent.
 /// </remarks>
 internal static class HistoryReader
 {

@@ -129,7 +129,7 @@ internal sealed class OperationParser(HistoryFormat format)
 
         if (_remarks.Count > 0 && _raw[(int)Field.Return] is null && Raw(Field.Type) is null or "\"ok\"")
         {
-            string remark = Excerpt.Of(Encoding.UTF8.GetString(utf8Json[_remarks[0]]), 60);
+            string remark = JsonProblem.Shorten(Encoding.UTF8.GetString(utf8Json[_remarks[0]]));
             throw Wrong(Field.Return, $"the time of the answer or null, because the line has the unknown field '{remark}'", number);
         }
 

@@ -26,11 +26,11 @@ internal static partial class JsonProblem
         1 + (bytes <= line.Length ? Encoding.UTF8.GetCharCount(line[..(int)bytes]) : bytes);
 
     /// <summary>Says what was found in a field, if anything, and what is allowed there.</summary>
-    internal static string Field(string? found, string allowed)
-    {
-        const int longest = 60;
-        return $"is {(found is null ? "missing" : Excerpt.Of(found, longest))}; expected: {allowed}";
-    }
+    internal static string Field(string? found, string allowed) =>
+        $"is {(found is null ? "missing" : Shorten(found))}; expected: {allowed}";
+
+    /// <summary>As much of a user's text as a message repeats.</summary>
+    internal static string Shorten(string text) => Excerpt.Of(text, maxLength: 60);
 
     [GeneratedRegex("^'(?<start>..).+'(?= is )", RegexOptions.Singleline | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex QuotedRest();
