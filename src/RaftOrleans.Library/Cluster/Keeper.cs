@@ -23,7 +23,8 @@ internal sealed class Keeper(KeeperOptions options)
             round.Spread(isCalm);
         }
 
-        return new KeeperPlan([.. round.Repairs.OrderBy(static repair => repair.Reason)], away, round.Obstacles, isCalm);
+        Dictionary<string, TimeSpan> named = away.IntersectBy(cluster.Silos, static silo => silo.Key).ToDictionary(StringComparer.Ordinal);
+        return new KeeperPlan([.. round.Repairs.OrderBy(static repair => repair.Reason)], named, round.Obstacles, isCalm);
     }
 
     private void Follow(ClusterView cluster, TimeSpan now)
@@ -255,6 +256,7 @@ internal sealed record KeeperOptions
 }
 
 /// <param name="Repairs">The most urgent first.</param>
+/// <param name="AwayFor">New nodes may get their homes on these silos, so it omits the stand-in for a founder's unknown silo.</param>
 /// <param name="IsCalm">Whether the plan would be the same later, if nothing happens.</param>
 internal sealed record KeeperPlan(
     IReadOnlyList<NodeRepair> Repairs, IReadOnlyDictionary<string, TimeSpan> AwayFor, IReadOnlyDictionary<string, string> Obstacles, bool IsCalm);

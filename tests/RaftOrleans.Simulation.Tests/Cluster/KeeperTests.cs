@@ -122,13 +122,26 @@ public sealed class KeeperTests
     [Fact]
     public void A_founder_whose_silo_no_record_names_is_replaced_after_the_stated_time()
     {
-        (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
-        NodeReport follower = new(ClusterView.Founders, b, IsRunning: true, Term: 1) { Membership = Membership.Of(a, b, c), IsSettled = true };
-        NodeReport leader = follower with { Id = a, Followers = [new(b, null, false, false), new(c, null, true, false)] };
-        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower]), new(new("D"), []) { CanTakeSeat = true }];
-        (ClusterView view, Keeper keeper) = (new([ClusterView.Founders], ["A", "B", "D"], reports, KeeperReport.None), new(new KeeperOptions()));
+        (ClusterView view, Keeper keeper) = (ViewWithoutThirdFounder(silo: null), new(new KeeperOptions()));
 
         Assert.Empty(keeper.Plan(view, TimeSpan.Zero).Repairs);
-        Assert.Equal([(c, "D")], keeper.Plan(view, Long).Repairs.Select(static repair => (repair.Node, repair.To)));
+        Assert.Equal([(NodeId.Of(3), "D")], keeper.Plan(view, Long).Repairs.Select(static repair => (repair.Node, repair.To)));
+    }
+
+    /// <summary>A new group would get a home there, and run with two copies although the third silo was only slow to start.</summary>
+    [Theory]
+    [InlineData(null)]
+    [InlineData("C")]
+    public void The_silo_of_a_founder_is_reported_as_away_only_if_it_has_a_name(string? silo) =>
+        Assert.Equal(silo is null ? [] : [silo], new Keeper(new KeeperOptions()).Plan(ViewWithoutThirdFounder(silo), Long).AwayFor.Keys);
+
+    /// <param name="silo">Where the leader believes it to be.</param>
+    private static ClusterView ViewWithoutThirdFounder(string? silo)
+    {
+        (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
+        NodeReport follower = new(ClusterView.Founders, b, IsRunning: true, Term: 1) { Membership = Membership.Of(a, b, c), IsSettled = true };
+        NodeReport leader = follower with { Id = a, Followers = [new(b, null, false, false), new(c, silo, true, false)] };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower]), new(new("D"), []) { CanTakeSeat = true }];
+        return new ClusterView([ClusterView.Founders], ["A", "B", "D"], reports, KeeperReport.None);
     }
 }
