@@ -113,7 +113,8 @@ internal sealed class QuotaWorkload : ApplicationWorkload
 
         private (QuotaPolicy Policy, LocalGroup Group)? Look(SimulatedNode node)
         {
-            if (node.Core is not { } core || !world.Group!.Members.Contains(core.Id))
+            // A silo tends a removed node until the group's control drops it, which faults may delay.
+            if (node.Core is not { } core || (!world.HasFaults && RemovedNodeStopper.FindRemoved(world.Group!).Contains(core.Id)))
             {
                 return null;
             }

@@ -8,6 +8,10 @@ internal sealed class RemovedNodeStopper(SimulatedGroup group)
     /// <summary>Whether progress depends on it. A variant decides about votes itself.</summary>
     public static bool IsNeededWith(RaftOptions options) => options.Variant is not null || !RemovedNodes.AreHarmlessWith(options);
 
+    /// <inheritdoc cref="RemovedNodes.In"/>
+    public static IReadOnlyList<NodeId> FindRemoved(SimulatedGroup group) =>
+        RemovedNodes.In(group.Nodes.Where(static node => node.Core is not null).Select(node => SimulatedStatus.Of(node, group.World.Now)));
+
     /// <summary>Does <see cref="Stop"/> now and after each election timeout, because a removal may be committed at any time.</summary>
     public void KeepStopping()
     {
@@ -27,12 +31,10 @@ internal sealed class RemovedNodeStopper(SimulatedGroup group)
             FaultInjector.Revive(member);
         }
 
-        foreach (NodeId removed in RemovedNodes.In(group.Nodes.Where(static node => node.Core is not null).Select(StatusOf)))
+        foreach (NodeId removed in FindRemoved(group))
         {
             _stopped.Add(group.Node(removed));
             group.Crash(removed);
         }
     }
-
-    private NodeStatus StatusOf(SimulatedNode node) => SimulatedStatus.Of(node, group.World.Now);
 }

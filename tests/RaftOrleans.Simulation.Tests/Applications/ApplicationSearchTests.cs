@@ -71,6 +71,11 @@ public sealed class ApplicationSearchTests
         Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
     }
 
+    /// <summary>In this run a fourth node is started and never becomes a member, so it never hears of a quota.</summary>
+    [Fact]
+    public void A_node_outside_the_group_need_not_know_its_quota() =>
+        Assert.Empty(ApplicationWorld.Execute(ApplicationCatalog.Draw(181_850_695, new QuotaWorkload()), bug: null).Violations);
+
     /// <summary>In this run the copies are compared before the first contract, and a build with another initializer replays that entry.</summary>
     [Fact]
     public void A_changed_initializer_does_not_make_a_copy_differ() =>
