@@ -133,7 +133,7 @@ public sealed class EndingTests
 
     private static ScenarioResult Run(FoundFile file) => ScenarioRunner.RunSimulated(ScenarioFile.Parse(file.Write(null, []), "found"));
 
-    /// <returns>False if the sketch promises no progress, and so gets no file.</returns>
+    /// <returns>False if the sketch gets no file, because it promises no progress or is <see cref="FileObstacle.TooLong"/>.</returns>
     private static bool HasFileThatHolds(Sketch sketch)
     {
         SketchRun run = new(sketch, null, null);
@@ -147,7 +147,12 @@ public sealed class EndingTests
 
         // The sketches take turns with the tasks.
         MeasuredTask? task = ending.Tasks is [] ? null : ending.Tasks[sketch.Moves.Count % ending.Tasks.Count];
-        foreach (FoundFile ended in new[] { null, task }.Distinct().Select(one => file with { Ending = EndingSteps.Of(ending, one) }))
+        FoundFile[] files =
+        [
+            .. new[] { null, task }.Distinct().Select(one => file with { Ending = EndingSteps.Of(ending, one) })
+                .Where(static ended => ended.Length <= Scenario.MaxSteps),
+        ];
+        foreach (FoundFile ended in files)
         {
             if (Run(ended) is { Held: false } result)
             {
@@ -155,7 +160,7 @@ public sealed class EndingTests
             }
         }
 
-        return true;
+        return files is not [];
 
         static bool IsBroken(ExpectationResult one) => one.Verdict == ScenarioVerdict.Broken;
     }
