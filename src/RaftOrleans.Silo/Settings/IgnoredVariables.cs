@@ -33,7 +33,9 @@ internal static class IgnoredVariables
             return Prefix + variable;
         }
 
-        string[] parts = variable[Prefix.Length..].Split('_', StringSplitOptions.RemoveEmptyEntries);
+        // The name of a connection string is one part, whatever underscores it has.
+        bool isConnection = variable.StartsWith(Prefix + SettingKeys.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
+        string[] parts = variable[Prefix.Length..].Split('_', isConnection ? 2 : int.MaxValue, StringSplitOptions.RemoveEmptyEntries);
         string meant = Prefix + string.Join("__", parts);
         if (meant.Equals(variable, StringComparison.OrdinalIgnoreCase) || IsInOpenSection(variable))
         {

@@ -32,6 +32,7 @@ public sealed class SettingsEnvironmentTests
     [InlineData("RAFT_Orleans_Clustering_ProviderType", "RAFT_Orleans__Clustering__ProviderType")]
     [InlineData("RAFT_Orleans__Clustering_ProviderType", "RAFT_Orleans__Clustering__ProviderType")]
     [InlineData("RAFT_ConnectionStrings_raft", "RAFT_ConnectionStrings__raft")]
+    [InlineData("RAFT_ConnectionStrings_my_db", "RAFT_ConnectionStrings__my_db")]
     [InlineData("RAFT_Logging_LogLevel_Default", "RAFT_Logging__LogLevel__Default")]
     [InlineData("Raft__Secret", "RAFT_Raft__Secret")]
     public void A_variable_that_looks_like_a_setting_gets_a_warning_unless_the_right_one_is_set(string variable, string meant)
