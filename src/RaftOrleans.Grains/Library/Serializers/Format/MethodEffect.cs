@@ -12,6 +12,9 @@ internal sealed class MethodEffect
 
     private readonly List<(OpCode Code, MemberInfo Member)> _uses = [];
 
+    /// <summary>The fields and getters whose collections it adds to or clears.</summary>
+    private readonly List<MemberInfo> _changed = [];
+
     public MethodEffect(MethodInfo method)
     {
         Method = method;
@@ -20,6 +23,8 @@ internal sealed class MethodEffect
         {
             (OpCode Code, MemberInfo Member)[] uses = [.. MethodCode.Uses(next)];
             _uses.AddRange(uses);
+            _changed.AddRange(MethodCode.CallsOnMembers(next)
+                .Where(static call => IsChange(call.Called)).Select(static call => call.Receiver));
             IEnumerable<MethodBase> called = uses.Select(static use => use.Member).OfType<MethodInfo>().Concat(BodyOf(next));
             called.Where(one => IsWithin(one.DeclaringType, method.DeclaringType) && reached.Add(DefinitionOf(one)))
                 .ToList().ForEach(open.Enqueue);
@@ -40,6 +45,15 @@ internal sealed class MethodEffect
     /// <summary>Whether it sets the field, or uses it and adds to a collection of its kind. That may be a copy.</summary>
     public bool Fills(FieldInfo field) => Sets(field) || (Uses(field) && _uses.Exists(use =>
         Additions.Contains(use.Member.Name) && IsKindOf(field.FieldType, use.Member.DeclaringType!)));
+
+    /// <summary>Whether it certainly assigns the field, or adds to its collection or clears it.</summary>
+    public bool Changes(FieldInfo field) => Assigns(field) || _changed.Exists(receiver =>
+        receiver.HasSameMetadataDefinitionAs(field)
+        || (receiver is MethodInfo { IsSpecialName: true } getter && MethodCode.Loads(getter, field)));
+
+    /// <summary>A call that returns a collection, as those of an immutable one do, changes nothing.</summary>
+    private static bool IsChange(MethodInfo called) => (Additions.Contains(called.Name) || called.Name == "Clear")
+        && (called.ReturnType == typeof(void) || called.ReturnType == typeof(bool));
 
     /// <summary>The compiler moves the code of an iterator or an async method into a class of its own.</summary>
     private static MethodInfo[] BodyOf(MethodBase method) => method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType

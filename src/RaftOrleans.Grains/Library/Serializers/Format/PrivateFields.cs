@@ -84,7 +84,7 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
         bool isCollection = field.FieldType != typeof(string) && field.FieldType.IsAssignableTo(typeof(IEnumerable));
         bool builds = (method.Assigns(field) && (method.Answers || TakesNoValue(method)))
             || (method.Fills(field) && method.Method.IsDefined(typeof(OnDeserializedAttribute)));
-        return isCollection && builds && UsesStored(method) && !stored.Any(method.Assigns);
+        return isCollection && builds && UsesStored(method) && !stored.Any(method.Changes);
     }
 
     /// <summary>Whether a method may compute the field from stored fields, or remember its own answer there.</summary>
