@@ -210,6 +210,7 @@ internal sealed class ClassLayout
         {
             Populated = (json?.DefaultValueHandling ?? _catalog.Settings.DefaultValueHandling).HasFlag(DefaultValueHandling.Populate)
                 && declared.IsInstanceOfType(json?.DefaultValue) ? json!.DefaultValue : null,
+            HasPublicSetter = property?.SetMethod?.IsPublic == true,
             IsWritten = json is null or { ShouldSerialize: null, GetIsSpecified: null }
                 ? null
                 : owner => json.ShouldSerialize?.Invoke(owner) != false && json.GetIsSpecified?.Invoke(owner) != false,

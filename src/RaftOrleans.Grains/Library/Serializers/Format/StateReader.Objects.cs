@@ -206,16 +206,19 @@ internal sealed partial class StateReader
     {
         for (int number = 0; number < members.Values.Length; number++)
         {
-            if (members.Form.Slots[number].Field is not { } field || members.Values[number] is not { } found)
+            Slot slot = members.Form.Slots[number];
+            if (slot.Field is not { } field || members.Values[number] is not { } found)
             {
                 continue;
             }
 
             // A copy in place of the view of an unstored field would never change again. The comparison refuses such a state.
             object? held = field.GetValue(instance);
-            bool mayShowCache = field.IsInitOnly && members.Form is { Layout.Hidden.Length: > 0, Parameters: [] } && held is not null
-                && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
-            if (!mayShowCache && !IsLike(held, found.Value))
+            bool mayShowCache = field.IsInitOnly && !slot.HasPublicSetter && members.Form is { Layout.Hidden.Length: > 0, Parameters: [] }
+                && held is not null && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
+
+            // Equal numbers may still differ, as 1.5 and 1.50 do.
+            if ((slot.IsSimple && found.Value is ValueType) || (!mayShowCache && !IsLike(held, found.Value)))
             {
                 field.SetValue(instance, found.Value);
             }

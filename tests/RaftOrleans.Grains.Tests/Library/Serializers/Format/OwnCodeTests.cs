@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Collections.ObjectModel;
 using System.Runtime.Serialization;
 using Newtonsoft.Json;
 
@@ -54,6 +55,23 @@ public sealed class OwnCodeTests
         Exception refusal = Assert.Throws<InvalidOperationException>(() => _build.Write(basket));
 
         Assert.StartsWith("its member 'Items'", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_read_only_collection_with_a_public_init_is_no_view_of_a_cache()
+    {
+        Tagged read = _build.Copy(new Tagged { Tags = new(["tea", "hat"]) });
+
+        Assert.Equal(["tea", "hat"], read.Tags);
+        Assert.Equal(6, read.Letters);
+    }
+
+    [Fact]
+    public void A_number_keeps_its_decimals_and_its_sign_although_it_equals_the_initial_one()
+    {
+        Checked read = _build.Copy(new Checked { Price = 1.50m, Slope = -0.0 });
+
+        Assert.Equal((2, true), (read.Price.Scale, double.IsNegative(read.Slope)));
     }
 
     private readonly record struct Cents(long Amount);
@@ -134,6 +152,25 @@ public sealed class OwnCodeTests
 
         [OnDeserialized]
         private void Fill(StreamingContext context) => Tags ??= [];
+    }
+
+    private sealed class Tagged
+    {
+        private int? _letters;
+
+        public ReadOnlyCollection<string> Tags { get; init; } = ReadOnlyCollection<string>.Empty;
+
+        public int Letters => _letters ??= Tags.Sum(static tag => tag.Length);
+    }
+
+    private sealed class Checked
+    {
+        public decimal Price { get; set => field = Math.Abs(value); } = 1.5m;
+
+        public double Slope { get; set => field = Math.Min(value, 1); }
+
+        [JsonIgnore]
+        public bool IsDirty { get; set; }
     }
 
     private sealed class Basket
