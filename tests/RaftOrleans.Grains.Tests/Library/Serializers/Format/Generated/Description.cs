@@ -20,6 +20,7 @@ public sealed class Description
 
     private readonly StringBuilder _text = new();
     private readonly Dictionary<object, int> _seen = new(ReferenceEqualityComparer.Instance);
+    private bool _isUnstored;
 
     public static string Of(object? value)
     {
@@ -34,12 +35,13 @@ public sealed class Description
         Array.ForEach(values, Add);
     }
 
-    private static string TextOf(object value) => value switch
+    /// <summary>For a member that may be compared instead of stored. It need only come back equal, and -0 equals 0.</summary>
+    public void UnstoredMember(string name, params object?[] values)
     {
-        DateTime or DateTimeOffset or TimeOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
-        IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
-        _ => value.ToString()!,
-    };
+        (bool outer, _isUnstored) = (_isUnstored, true);
+        Member(name, values);
+        _isUnstored = outer;
+    }
 
     private static object? PropertyOf(object owner, string name) => owner.GetType().GetProperty(name)?.GetValue(owner);
 
@@ -60,6 +62,14 @@ public sealed class Description
             _ => "",
         };
     }
+
+    private string TextOf(object value) => value switch
+    {
+        0.0 when _isUnstored => "0",
+        DateTime or DateTimeOffset or TimeOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
+        IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
+        _ => value.ToString()!,
+    };
 
     private void Add(object? value)
     {

@@ -88,8 +88,11 @@ public sealed partial class GeneratedStateTests(ITestOutputHelper output)
         public string? Cause => Enumerable.Reverse(NamedMembers).SelectMany(number => State.Members[number])
             .FirstOrDefault(StateGenerator.RefusableShapes.Contains);
 
-        /// <summary>A member that Orleans' JSON leaves out comes back by chance, if a new instance has the same value.</summary>
-        public bool IsStoredByOrleans => Orleans.IsKept
+        /// <summary>
+        /// A member that Orleans' JSON leaves out comes back by chance, if a new instance has the same value. So does the hidden class of a
+        /// collection expression, which its read skips.
+        /// </summary>
+        public bool IsStoredByOrleans => Orleans.IsKept && Cause != ValueShape.QueryAsObject
             && Array.TrueForAll(NamedMembers, number => Orleans.Stored.Contains($"{number}\":", StringComparison.Ordinal));
     }
 }

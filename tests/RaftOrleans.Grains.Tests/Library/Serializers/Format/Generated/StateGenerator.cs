@@ -72,7 +72,8 @@ internal sealed partial class StateGenerator(int seed)
             Join("\n", static shape => shape.Declaration),
             isPositional ? "" : $"public {name}{parameters} {{ {Join(" ", static shape => shape.Constructor)} }}",
             $"public void Describe(Description to) {{ {(filledParent is null ? "" : "base.Describe(to);")}",
-            Join(" ", static shape => $"to.Member(\"#N\", new object[] {{ {shape.Shown} }});") + " }",
+            Join(" ", static shape => $"to.{(shape.MayBeRefused ? "Unstored" : "")}Member(\"#N\", new object[] {{ {shape.Shown} }});"),
+            "}",
             Join("", static shape => shape.HasStatic ? "public static object Static#D(int unused) => Common#D; " : null),
         ];
 

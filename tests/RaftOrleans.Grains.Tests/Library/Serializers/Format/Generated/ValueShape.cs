@@ -7,6 +7,8 @@ namespace RaftOrleans.Grains.Tests.StateFormats;
 /// </remarks>
 internal sealed record ValueShape(string Name, string Type, params string[] Values)
 {
+    public const string QueryAsObject = "query as an object";
+
     private const string Map = "new Dictionary<#K, #T>(#P)";
     private const string IgnoreCase = "StringComparer.OrdinalIgnoreCase";
 
@@ -54,7 +56,7 @@ internal sealed record ValueShape(string Name, string Type, params string[] Valu
     [
         new("object member", "object", "#V"),
         new("objects in a list", "List<object>", "new List<object> { #V, #V }"),
-        new("query as an object", "object", "Enumerable.Skip(#A, 1)", "(IReadOnlyList<#T>)[#V]") { MayBeRefused = true },
+        new(QueryAsObject, "object", "Enumerable.Skip(#A, 1)", "(IReadOnlyList<#T>)[#V]") { MayBeRefused = true },
         new("generic class", "Box<#T>", "new Box<#T> { Value = #V }", "null"),
         new("tuple", "(#T, int)", "(#V, 0)", "(#V, 1)"),
         new("pair", "KeyValuePair<int, #T>", "new KeyValuePair<int, #T>(0, #V)"),
