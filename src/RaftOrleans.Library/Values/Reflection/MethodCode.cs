@@ -36,25 +36,16 @@ internal static class MethodCode
 
     /// <summary>The fields and methods that a method names itself, each with its instruction. The method may be generic.</summary>
     public static IEnumerable<(OpCode Code, MemberInfo Member)> Uses(MethodBase method) =>
-        from step in Decode(method)
-        let member = MemberOf(method, step)
-        where member is not null
-        select (step.Code, member);
+        from step in StepsOf(method)
+        where step.Member is not null
+        select (step.Code, step.Member);
 
-    /// <summary>The calls of a method on what a field or another method gives, such as <c>Items.Add(1)</c>.</summary>
-    /// <remarks>It omits a call whose arguments have a branch.</remarks>
-    public static IEnumerable<(MemberInfo Receiver, MethodInfo Called)> CallsOnMembers(MethodBase method)
-    {
-        List<Instruction> steps = Decode(method);
-        for (int at = 0; at < steps.Count; at++)
-        {
-            if (steps[at].Code == OpCodes.Callvirt && MemberOf(method, steps[at]) is MethodInfo called
-                && FindSource(method, steps.Take(at), above: called.GetParameters().Length) is { } receiver)
-            {
-                yield return (receiver, called);
-            }
-        }
-    }
+    /// <summary>All its instructions, each with the field or method that it names.</summary>
+    public static IEnumerable<(OpCode Code, MemberInfo? Member)> StepsOf(MethodBase method) =>
+        from step in Decode(method)
+        select (step.Code, step.Code.OperandType is OperandType.InlineField or OperandType.InlineMethod
+            ? Resolve(method, step.Operand, method.IsGenericMethod ? method.GetGenericArguments() : null)
+            : null);
 
     /// <summary>Whether the value that a constructor stores in a field may depend on its arguments. In doubt, it does.</summary>
     /// <remarks>An assignment runs from its <c>this</c> to its store. It is plain if it is in no branch, and loads no argument and no other member.</remarks>
@@ -116,55 +107,6 @@ internal static class MethodCode
 
         return false;
     }
-
-    /// <summary>The member that has put a value on the stack during these steps, or null.</summary>
-    /// <param name="above">How many values lie above that one at their end.</param>
-    private static MemberInfo? FindSource(MethodBase method, IEnumerable<Instruction> steps, int above)
-    {
-        foreach (Instruction step in steps.Reverse())
-        {
-            MemberInfo? member = MemberOf(method, step);
-            if (step.Code.FlowControl is not (FlowControl.Next or FlowControl.Meta) && member is not MethodBase)
-            {
-                return null;
-            }
-
-            above -= CountPushed(step.Code, member);
-            if (above < 0)
-            {
-                return member;
-            }
-
-            above += CountPopped(step.Code, member);
-        }
-
-        return null;
-    }
-
-    private static int CountPushed(OpCode code, MemberInfo? member) => code.StackBehaviourPush switch
-    {
-        StackBehaviour.Push0 => 0,
-        StackBehaviour.Push1_push1 => 2,
-        StackBehaviour.Varpush => member is MethodInfo called && called.ReturnType != typeof(void) ? 1 : 0,
-        _ => 1,
-    };
-
-    private static int CountPopped(OpCode code, MemberInfo? member) => code.StackBehaviourPop switch
-    {
-        StackBehaviour.Pop0 => 0,
-        StackBehaviour.Pop1 or StackBehaviour.Popi or StackBehaviour.Popref => 1,
-        StackBehaviour.Popi_popi_popi or StackBehaviour.Popref_popi_pop1 or StackBehaviour.Popref_popi_popi
-            or StackBehaviour.Popref_popi_popi8 or StackBehaviour.Popref_popi_popr4 or StackBehaviour.Popref_popi_popr8
-            or StackBehaviour.Popref_popi_popref => 3,
-        StackBehaviour.Varpop when member is MethodBase called =>
-            called.GetParameters().Length + (called.IsStatic || code == OpCodes.Newobj ? 0 : 1),
-        _ => 2,
-    };
-
-    private static MemberInfo? MemberOf(MethodBase method, Instruction step) =>
-        step.Code.OperandType is OperandType.InlineField or OperandType.InlineMethod
-            ? Resolve(method, step.Operand, method.IsGenericMethod ? method.GetGenericArguments() : null)
-            : null;
 
     private static byte[] CodeOf(MethodBase method) => method.GetMethodBody()?.GetILAsByteArray() ?? [];
 

@@ -23,8 +23,7 @@ internal sealed class MethodEffect
         {
             (OpCode Code, MemberInfo Member)[] uses = [.. MethodCode.Uses(next)];
             _uses.AddRange(uses);
-            _changed.AddRange(MethodCode.CallsOnMembers(next)
-                .Where(static call => IsChange(call.Called)).Select(static call => call.Receiver));
+            _changed.AddRange(CallReceivers.In(next, IsChange));
             IEnumerable<MethodBase> called = uses.Select(static use => use.Member).OfType<MethodInfo>().Concat(BodyOf(next));
             called.Where(one => IsWithin(one.DeclaringType, method.DeclaringType) && reached.Add(DefinitionOf(one)))
                 .ToList().ForEach(open.Enqueue);
