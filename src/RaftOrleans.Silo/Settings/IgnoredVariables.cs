@@ -45,11 +45,8 @@ internal static class IgnoredVariables
         return IsInOpenSection(meant) || Keys.Value.Contains(string.Join(':', parts.Select(FirstPlace))) ? meant : null;
     }
 
-    private static bool IsInOpenSection(string variable)
-    {
-        string key = variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal);
-        return OpenSections.Any(section => key.StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase));
-    }
+    private static bool IsInOpenSection(string variable) =>
+        OpenSections.Any(section => SettingsProvider.KeyOf(variable).StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>All places of a list have the settings of its first.</summary>
     private static string FirstPlace(string part) => part.All(char.IsAsciiDigit) ? "0" : part;

@@ -63,9 +63,12 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
     public static SettingsProvider Of(IDictionary environment) => new(
         from variable in environment.Keys.Cast<string>().Order(StringComparer.Ordinal)
         where variable.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
-        let key = variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal)
+        let key = KeyOf(variable)
         where key.Contains(':', StringComparison.Ordinal) || Spelling.Nearest(key, SettingKeys.TopLevel) is not null
         select new RawSetting(key, (string?)environment[variable] ?? "", variable));
+
+    /// <param name="variable">Begins with <see cref="Prefix"/>.</param>
+    public static string KeyOf(string variable) => variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal);
 }
 
 internal static class ConfigurationExtensions

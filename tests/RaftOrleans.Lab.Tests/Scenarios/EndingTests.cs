@@ -150,7 +150,7 @@ public sealed class EndingTests
         FoundFile[] files =
         [
             .. new[] { null, task }.Distinct().Select(one => file with { Ending = EndingSteps.Of(ending, one) })
-                .Where(static ended => ended.Length <= Scenario.MaxSteps),
+                .Where(static ended => !ended.IsTooLong),
         ];
         foreach (FoundFile ended in files)
         {

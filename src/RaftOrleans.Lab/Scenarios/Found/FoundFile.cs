@@ -21,6 +21,8 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
 
     public int Length => Steps.Count + Ending.Count;
 
+    public bool IsTooLong => Length > Scenario.MaxSteps;
+
     /// <summary>Why it can fail only in the simulator; null if it fails on grains too.</summary>
     public string? WhyOnlySimulated => Target switch
     {
@@ -39,7 +41,7 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
     public FileObstacle? Try(out ScenarioResult? failing)
     {
         failing = null;
-        if (Length > Scenario.MaxSteps)
+        if (IsTooLong)
         {
             return FileObstacle.TooLong;
         }
