@@ -19,6 +19,7 @@ internal sealed class ClassLayout
 
     private readonly FormCatalog _catalog;
     private readonly JsonObjectContract? _contract;
+    private readonly Type[] _levels;
     private readonly FieldInfo[] _fields;
     private readonly PropertyInfo[] _properties;
 
@@ -29,10 +30,10 @@ internal sealed class ClassLayout
     public ClassLayout(FormCatalog catalog, Type type, JsonObjectContract? contract)
     {
         (_catalog, _contract) = (catalog, contract);
-        Type[] levels = [.. LevelsOf(type).Where(static level => !FormCatalog.IsPlatform(level) || IsTuple(level)).Reverse()];
-        _fields = [.. levels.SelectMany(static level => level.GetFields(Own)).Where(field => field.IsPublic || !IsTuple(type))];
+        _levels = [.. LevelsOf(type).Where(static level => !FormCatalog.IsPlatform(level) || IsTuple(level)).Reverse()];
+        _fields = [.. _levels.SelectMany(static level => level.GetFields(Own)).Where(field => field.IsPublic || !IsTuple(type))];
         _properties =
-            [.. levels.SelectMany(static level => level.GetProperties(Own)).Where(static one => one.GetIndexParameters().Length == 0)];
+            [.. _levels.SelectMany(static level => level.GetProperties(Own)).Where(static one => one.GetIndexParameters().Length == 0)];
 
         (MemberInfo? Member, JsonProperty? Json)[] members = [.. FindMembers()];
         foreach ((MemberInfo? member, JsonProperty? json) in members.OrderBy(one => RankOf(one.Member, one.Json)))
@@ -47,7 +48,7 @@ internal sealed class ClassLayout
         FieldInfo[] leftOut = Array.FindAll(unstored, IsLeftOut);
         IsAllStored = unstored.Length == 0 && !(IsTuple(type) && _fields.Length == 0);
         Hidden = [.. unstored.Except(leftOut).Where(field => !IsVisible(field))];
-        Compared = [.. unstored.Except(leftOut).Except(Hidden), .. FindData(levels)];
+        Compared = [.. unstored.Except(leftOut).Except(Hidden), .. FindData()];
         Slots = WithOwnNames(members.Select(one => CreateSlot(one.Member, one.Json)).OfType<Slot>());
         Getters = Hidden.Length == 0 ? [] : Array.FindAll(_properties, MayShowCache);
 
@@ -187,9 +188,9 @@ internal sealed class ClassLayout
         return !(field.IsPrivate || isTool) || GettersOf(field).Any(static property => IsCallable(property.GetMethod!));
     }
 
-    private FieldInfo[] FindData(Type[] levels)
+    private FieldInfo[] FindData()
     {
-        IEnumerable<MethodInfo> methods = levels.SelectMany(static level => level.GetMethods(Own));
+        IEnumerable<MethodInfo> methods = _levels.SelectMany(static level => level.GetMethods(Own));
         FieldInfo[] unmarked = Array.FindAll(Hidden, field => !_properties.Any(one => IsViewOf(one, field)));
         return unmarked.Length == 0 ? [] : Array.FindAll(unmarked, new PrivateFields(methods, _fields, _stored.Keys).HoldsData);
 
@@ -210,7 +211,7 @@ internal sealed class ClassLayout
         {
             Populated = (json?.DefaultValueHandling ?? _catalog.Settings.DefaultValueHandling).HasFlag(DefaultValueHandling.Populate)
                 && declared.IsInstanceOfType(json?.DefaultValue) ? json!.DefaultValue : null,
-            HasPublicSetter = property?.SetMethod?.IsPublic == true,
+            MayShowCache = Hidden.Length > 0 && field?.IsInitOnly == true && !IsLeftToInitializers(property?.SetMethod),
             IsWritten = json is null or { ShouldSerialize: null, GetIsSpecified: null }
                 ? null
                 : owner => json.ShouldSerialize?.Invoke(owner) != false && json.GetIsSpecified?.Invoke(owner) != false,
@@ -240,6 +241,12 @@ internal sealed class ClassLayout
 
         bool IsSet(FieldInfo cache) => MethodCode.Sets(property!.SetMethod, cache);
     }
+
+    /// <summary>Whether no constructor and no other setter calls an automatic <c>init</c>. An initializer sees no field.</summary>
+    private bool IsLeftToInitializers(MethodInfo? setter) => setter?.IsDefined(typeof(CompilerGeneratedAttribute)) == true
+        && !_properties.Select(static one => one.SetMethod).OfType<MethodBase>()
+            .Concat(_levels.SelectMany(static level => level.GetConstructors(Own)))
+            .SelectMany(MethodCode.Calls).Any(called => called.Name == setter.Name);
 
     private bool CanBeFilled(object value) => _catalog.Of(value.GetType()) is ClassForm or CollectionForm { Code.Refill: not null };
 }

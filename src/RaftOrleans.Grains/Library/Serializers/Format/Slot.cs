@@ -16,8 +16,8 @@ internal sealed record Slot(string Name, string Member, Place Place)
     /// <summary>A setter that the class has written itself.</summary>
     public Action<object, object?>? Set { get; init; }
 
-    /// <summary>Whether any code may give it a value, if only in an object initializer. Its class cannot rely on a view there.</summary>
-    public bool HasPublicSetter { get; init; }
+    /// <summary>Whether its class may have put a view of an unstored field there for good.</summary>
+    public bool MayShowCache { get; init; }
 
     /// <summary>Tells whether an instance stores the member; null if each does.</summary>
     public Predicate<object>? IsWritten { get; init; }

@@ -214,8 +214,8 @@ internal sealed partial class StateReader
 
             // A copy in place of the view of an unstored field would never change again. The comparison refuses such a state.
             object? held = field.GetValue(instance);
-            bool mayShowCache = field.IsInitOnly && !slot.HasPublicSetter && members.Form is { Layout.Hidden.Length: > 0, Parameters: [] }
-                && held is not null && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
+            bool mayShowCache = slot.MayShowCache && members.Form.Parameters is [] && held is not null
+                && catalog.Of(held.GetType()) is CollectionForm { IsWrapper: true };
 
             // Equal numbers may still differ, as 1.5 and 1.50 do.
             if ((slot.IsSimple && found.Value is ValueType) || (!mayShowCache && !IsLike(held, found.Value)))

@@ -58,7 +58,18 @@ public sealed class OwnCodeTests
     }
 
     [Fact]
-    public void A_read_only_collection_with_a_public_init_is_no_view_of_a_cache()
+    public void A_view_that_a_constructor_gives_to_an_init_fails_the_write()
+    {
+        CountedBasket basket = new();
+        basket.Add(1);
+
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => _build.Write(basket));
+
+        Assert.StartsWith("its member 'Items'", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_read_only_collection_that_only_initializers_set_is_no_view_of_a_cache()
     {
         Tagged read = _build.Copy(new Tagged { Tags = new(["tea", "hat"]) });
 
@@ -171,6 +182,20 @@ public sealed class OwnCodeTests
 
         [JsonIgnore]
         public bool IsDirty { get; set; }
+    }
+
+    /// <summary>Its list changes only together with a stored member, so it counts as a cache.</summary>
+    private sealed class CountedBasket
+    {
+        private readonly List<int> _all = [];
+
+        public CountedBasket() => Items = _all.AsReadOnly();
+
+        public IReadOnlyList<int> Items { get; init; }
+
+        public int Count { get; set; }
+
+        public void Add(int item) => _all.Insert(Count++, item);
     }
 
     private sealed class Basket
