@@ -7,6 +7,7 @@ using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using Orleans.Serialization;
 using Orleans.Serialization.Configuration;
+using Orleans.Storage;
 using Xunit.Abstractions;
 
 namespace RaftOrleans.Grains.Tests.StateFormats;
@@ -55,11 +56,19 @@ public sealed partial class GeneratedStateTests(ITestOutputHelper output)
             .Configure<TypeManifestOptions>(types => types.AllowedTypes.UnionWith(allowed))
             .Configure<OrleansJsonSerializerOptions>(json => json.JsonSerializerSettings.Converters.Add(converter)));
         StateSerializer ours = build.Open();
-        Orleans.Storage.JsonGrainStorageSerializer orleans = new(build.Services.GetRequiredService<OrleansJsonSerializer>());
+        JsonGrainStorageSerializer orleans = new(build.Services.GetRequiredService<OrleansJsonSerializer>());
 
         // Orleans' JSON comes second, because it changes static instances.
         return Array.ConvertAll(states, state =>
-            new Outcome(state, RoundTrip.Run(ours, assembly, state), RoundTrip.Run(orleans, assembly, state)));
+        {
+            Outcome outcome = new(state, RoundTrip.Run(ours, assembly, state), RoundTrip.Run(orleans, assembly, state));
+
+            // It cannot make the class of a query, and keeps what an initializer has put there.
+            return outcome is { Orleans.IsKept: true, Ours.Refusal: not null, NamedMembers: [.., int refused] }
+                && outcome.Cause != ValueShape.QueryAsObject
+                ? outcome with { IsStoredByOrleans = !RoundTrip.Run(new Spoiling(orleans, refused), assembly, state).IsKept }
+                : outcome;
+        });
     }
 
     private static string? FindFault(Outcome outcome)
@@ -88,11 +97,16 @@ public sealed partial class GeneratedStateTests(ITestOutputHelper output)
         public string? Cause => Enumerable.Reverse(NamedMembers).SelectMany(number => State.Members[number])
             .FirstOrDefault(StateGenerator.RefusableShapes.Contains);
 
-        /// <summary>
-        /// A member that Orleans' JSON leaves out comes back by chance, if a new instance has the same value. So does the hidden class of a
-        /// collection expression, which its read skips.
-        /// </summary>
-        public bool IsStoredByOrleans => Orleans.IsKept && Cause != ValueShape.QueryAsObject
-            && Array.TrueForAll(NamedMembers, number => Orleans.Stored.Contains($"{number}\":", StringComparison.Ordinal));
+        /// <summary>A member that comes back even from wrong bytes is not stored. A new instance has that value by chance.</summary>
+        public bool IsStoredByOrleans { get; init; }
+    }
+
+    /// <summary>Writes a wrong value for the members of one number.</summary>
+    private sealed class Spoiling(IGrainStorageSerializer json, int number) : IGrainStorageSerializer
+    {
+        public BinaryData Serialize<T>(T? input) => new(Regex.Replace(
+            json.Serialize(input).ToString(), $"[a-z]{number}\":", "$&[[{}]],\"Unknown\":", RegexOptions.None, Timeout.InfiniteTimeSpan));
+
+        public T? Deserialize<T>(BinaryData input) => json.Deserialize<T>(input);
     }
 }

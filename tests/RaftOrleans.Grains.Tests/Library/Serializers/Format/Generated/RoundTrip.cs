@@ -8,9 +8,6 @@ namespace RaftOrleans.Grains.Tests.StateFormats;
 /// <param name="Damage">What has changed although it should not.</param>
 internal sealed record RoundTrip(string? Refusal, string? Damage)
 {
-    /// <summary>What the serializer has written, if the state has come back.</summary>
-    public string Stored { get; private init; } = "";
-
     public bool IsKept => Refusal is null && Damage is null;
 
     public static RoundTrip Run(IGrainStorageSerializer serializer, Assembly assembly, GeneratedState state)
@@ -50,7 +47,7 @@ internal sealed record RoundTrip(string? Refusal, string? Damage)
             string? damage = Compare("the written state", expected, state)
                 ?? Compare($"the copy from {stored}", expected, serializer.Deserialize<T>(stored))
                 ?? Compare("the second copy", expected, serializer.Deserialize<T>(serializer.Serialize(serializer.Deserialize<T>(stored))));
-            return new RoundTrip(null, damage) { Stored = stored.ToString() };
+            return new RoundTrip(null, damage);
         }
         catch (Exception failure)
         {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -135,7 +136,9 @@ internal sealed partial class StateGenerator(int seed)
         ValueShape[] possible = Array.FindAll(ValueShape.Containers, shape => !(isObject && shape.NeedsItsType));
         ValueShape picked = _hasContainer ? Pick(possible) : possible[seed % possible.Length];
         _hasContainer = true;
-        return picked;
+
+        // Only its declared type can bring an unset ImmutableArray back.
+        return isObject && picked.Name == nameof(ImmutableArray) ? picked with { Values = picked.Values[..1] } : picked;
     }
 
     private Value CreateValue(ValueShape shape, int depth)
