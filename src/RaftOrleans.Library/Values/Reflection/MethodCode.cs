@@ -40,12 +40,14 @@ internal static class MethodCode
         where step.Member is not null
         select (step.Code, step.Member);
 
-    /// <summary>All its instructions, each with the field or method that it names.</summary>
-    public static IEnumerable<(OpCode Code, MemberInfo? Member)> StepsOf(MethodBase method) =>
+    /// <summary>All its instructions, each with the field or method that it names, and the offset to which it may branch.</summary>
+    public static IEnumerable<(int Offset, OpCode Code, MemberInfo? Member, int? Target)> StepsOf(MethodBase method) =>
         from step in Decode(method)
-        select (step.Code, step.Code.OperandType is OperandType.InlineField or OperandType.InlineMethod
+        let member = step.Code.OperandType is OperandType.InlineField or OperandType.InlineMethod
             ? Resolve(method, step.Operand, method.IsGenericMethod ? method.GetGenericArguments() : null)
-            : null);
+            : null
+        let branches = step.Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget
+        select (step.Offset, step.Code, member, branches ? step.End + step.Operand : (int?)null);
 
     /// <summary>Whether the value that a constructor stores in a field may depend on its arguments. In doubt, it does.</summary>
     /// <remarks>An assignment runs from its <c>this</c> to its store. It is plain if it is in no branch, and loads no argument and no other member.</remarks>
@@ -148,7 +150,11 @@ internal static class MethodCode
     {
         try
         {
-            return method.Module.ResolveMember(token, method.DeclaringType!.GetGenericArguments(), methodArguments);
+            MemberInfo? member = method.Module.ResolveMember(token, method.DeclaringType!.GetGenericArguments(), methodArguments);
+
+            // The types of a signature are loaded only when somebody asks for them.
+            _ = (member as MethodBase)?.GetParameters();
+            return member;
         }
         catch (Exception failure) when (failure is ArgumentException or BadImageFormatException or IOException or TypeLoadException)
         {

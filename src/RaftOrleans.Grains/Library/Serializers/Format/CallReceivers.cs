@@ -1,49 +1,33 @@
 using System.Reflection;
 using System.Reflection.Emit;
-using Step = (System.Reflection.Emit.OpCode Code, System.Reflection.MemberInfo? Member);
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Finds the member on which a call is made, such as <c>Items</c> in <c>Items.Add(1)</c>, by counting back on the stack.</summary>
+/// <summary>Finds the member on which a call is made, such as <c>Items</c> in <c>Items.Add(1)</c>, by following the stack.</summary>
 internal static class CallReceivers
 {
-    /// <summary>The fields and methods whose values get the wanted calls of a method.</summary>
-    /// <remarks>It omits a call on a variable, and one whose arguments have a branch.</remarks>
+    /// <summary>The fields and methods whose values get the wanted calls of a method. It omits a call on a variable.</summary>
     public static IEnumerable<MemberInfo> In(MethodBase method, Predicate<MethodInfo> isWanted)
     {
-        Step[] steps = [.. MethodCode.StepsOf(method)];
-        for (int at = 0; at < steps.Length; at++)
+        // The member that has given each value, with the top first.
+        MemberInfo?[] stack = [];
+        Dictionary<int, MemberInfo?[]> atTargets = [];
+        foreach ((int offset, OpCode code, MemberInfo? member, int? target) in MethodCode.StepsOf(method))
         {
-            if (steps[at].Code == OpCodes.Callvirt && steps[at].Member is MethodInfo called && isWanted(called)
-                && FindSource(steps.AsSpan(0, at), above: called.GetParameters().Length) is { } receiver)
+            stack = atTargets.GetValueOrDefault(offset, stack);
+            if (code.FlowControl == FlowControl.Call && member is MethodInfo { IsStatic: false } called && isWanted(called)
+                && stack.ElementAtOrDefault(called.GetParameters().Length) is { } receiver)
             {
                 yield return receiver;
             }
-        }
-    }
 
-    /// <summary>The member that has put a value on the stack during these steps, or null.</summary>
-    /// <param name="above">How many values lie above that one at their end.</param>
-    private static MemberInfo? FindSource(ReadOnlySpan<Step> steps, int above)
-    {
-        for (int at = steps.Length - 1; at >= 0; at--)
-        {
-            (OpCode code, MemberInfo? member) = steps[at];
-            if (code.FlowControl is not (FlowControl.Next or FlowControl.Meta) && member is not MethodBase)
+            MemberInfo? source = code == OpCodes.Dup ? stack.FirstOrDefault() : member;
+            stack = [.. Enumerable.Repeat(source, CountPushed(code, member)), .. stack.Skip(CountPopped(code, member))];
+            if (target is not null)
             {
-                return null;
+                atTargets.TryAdd(target.Value, stack);
             }
-
-            above -= CountPushed(code, member);
-            if (above < 0)
-            {
-                return member;
-            }
-
-            above += CountPopped(code, member);
         }
-
-        return null;
     }
 
     private static int CountPushed(OpCode code, MemberInfo? member) => code.StackBehaviourPush switch
@@ -54,6 +38,7 @@ internal static class CallReceivers
         _ => 1,
     };
 
+    /// <summary>After a call of an unknown method, nothing is known of the stack.</summary>
     private static int CountPopped(OpCode code, MemberInfo? member) => code.StackBehaviourPop switch
     {
         StackBehaviour.Pop0 => 0,
@@ -61,8 +46,9 @@ internal static class CallReceivers
         StackBehaviour.Popi_popi_popi or StackBehaviour.Popref_popi_pop1 or StackBehaviour.Popref_popi_popi
             or StackBehaviour.Popref_popi_popi8 or StackBehaviour.Popref_popi_popr4 or StackBehaviour.Popref_popi_popr8
             or StackBehaviour.Popref_popi_popref => 3,
-        StackBehaviour.Varpop when member is MethodBase called =>
-            called.GetParameters().Length + (called.IsStatic || code == OpCodes.Newobj ? 0 : 1),
+        StackBehaviour.Varpop => member is MethodBase called
+            ? called.GetParameters().Length + (called.IsStatic || code == OpCodes.Newobj ? 0 : 1)
+            : int.MaxValue,
         _ => 2,
     };
 }

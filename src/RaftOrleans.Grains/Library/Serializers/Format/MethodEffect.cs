@@ -10,9 +10,15 @@ internal sealed class MethodEffect
     private static readonly string[] Additions =
         ["Add", "AddRange", "AddLast", "AddOrUpdate", "Append", "Enqueue", "GetOrAdd", "Insert", "Push", "set_Item", "TryAdd", "UnionWith"];
 
+    private static readonly string[] Mutations =
+    [
+        .. Additions, "AddFirst", "Clear", "Dequeue", "ExceptWith", "InsertRange", "IntersectWith", "Pop", "Remove", "RemoveAll",
+        "RemoveAt", "RemoveFirst", "RemoveLast", "RemoveRange", "RemoveWhere", "TryDequeue", "TryPop", "TryRemove", "TryTake",
+    ];
+
     private readonly List<(OpCode Code, MemberInfo Member)> _uses = [];
 
-    /// <summary>The fields and getters whose collections it adds to or clears.</summary>
+    /// <summary>The fields and getters whose values it changes by a call.</summary>
     private readonly List<MemberInfo> _changed = [];
 
     public MethodEffect(MethodInfo method)
@@ -45,14 +51,14 @@ internal sealed class MethodEffect
     public bool Fills(FieldInfo field) => Sets(field) || (Uses(field) && _uses.Exists(use =>
         Additions.Contains(use.Member.Name) && IsKindOf(field.FieldType, use.Member.DeclaringType!)));
 
-    /// <summary>Whether it certainly assigns the field, or adds to its collection or clears it.</summary>
+    /// <summary>Whether it certainly assigns the field, sets a property of its value, or adds or removes an item there.</summary>
     public bool Changes(FieldInfo field) => Assigns(field) || _changed.Exists(receiver =>
         receiver.HasSameMetadataDefinitionAs(field)
         || (receiver is MethodInfo { IsSpecialName: true } getter && MethodCode.Loads(getter, field)));
 
-    /// <summary>A call that returns a collection, as those of an immutable one do, changes nothing.</summary>
-    private static bool IsChange(MethodInfo called) => (Additions.Contains(called.Name) || called.Name == "Clear")
-        && (called.ReturnType == typeof(void) || called.ReturnType == typeof(bool));
+    /// <summary>A call that returns its own type, as those of an immutable collection or a time do, changes nothing.</summary>
+    private static bool IsChange(MethodInfo called) => called.ReturnType != called.DeclaringType
+        && (Mutations.Contains(called.Name) || called.Name.StartsWith("set_", StringComparison.Ordinal));
 
     /// <summary>The compiler moves the code of an iterator or an async method into a class of its own.</summary>
     private static MethodInfo[] BodyOf(MethodBase method) => method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType

@@ -79,12 +79,13 @@ internal sealed class PrivateFields(IEnumerable<MethodInfo> methods, FieldInfo[]
     private bool UsesStored(MethodEffect method) => stored.Any(method.Uses);
 
     /// <summary>Whether a method builds a collection from stored fields, and changes none of them. It is an index then.</summary>
+    /// <remarks>The callback after a read may also connect or tidy what is stored.</remarks>
     private bool Rebuilds(MethodEffect method, FieldInfo field)
     {
         bool isCollection = field.FieldType != typeof(string) && field.FieldType.IsAssignableTo(typeof(IEnumerable));
-        bool builds = (method.Assigns(field) && (method.Answers || TakesNoValue(method)))
-            || (method.Fills(field) && method.Method.IsDefined(typeof(OnDeserializedAttribute)));
-        return isCollection && builds && UsesStored(method) && !stored.Any(method.Changes);
+        return isCollection && UsesStored(method) && (method.Method.IsDefined(typeof(OnDeserializedAttribute))
+            ? method.Fills(field) && !stored.Any(method.Assigns)
+            : method.Assigns(field) && (method.Answers || TakesNoValue(method)) && !stored.Any(method.Changes));
     }
 
     /// <summary>Whether a method may compute the field from stored fields, or remember its own answer there.</summary>

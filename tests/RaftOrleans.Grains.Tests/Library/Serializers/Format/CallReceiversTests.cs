@@ -1,4 +1,6 @@
 using System.Reflection;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace RaftOrleans.Grains.Tests.StateFormats;
 
@@ -11,8 +13,12 @@ public sealed class CallReceiversTests
     [InlineData(nameof(Lists.WithNewArray), "_rows")]
     [InlineData(nameof(Lists.OnItem), "get_Item")]
     [InlineData(nameof(Lists.Twice), "_one get_Other")]
+    [InlineData(nameof(Lists.WithBranch), "_one")]
+    [InlineData(nameof(Lists.WithLambda), "_one")]
+    [InlineData(nameof(Lists.IfNotNull), "_later")]
+    [InlineData(nameof(Lists.OnCreated), "_later")]
+    [InlineData(nameof(Lists.InHandler), "_one")]
     [InlineData(nameof(Lists.OnParameter), "")]
-    [InlineData(nameof(Lists.WithBranch), "")]
     public void A_call_belongs_to_the_member_below_its_arguments(string method, string receivers)
     {
         IEnumerable<MemberInfo> found = CallReceivers.In(typeof(Lists).GetMethod(method)!, static called => called.Name == "Add");
@@ -20,10 +26,46 @@ public sealed class CallReceiversTests
         Assert.Equal(receivers, string.Join(' ', found.Select(static receiver => receiver.Name)));
     }
 
+    /// <summary>The states of such a class must open, although a method that never runs needs more than is deployed.</summary>
+    [Fact]
+    [Tier(Tier.Gate)]
+    public void A_call_whose_parameter_is_of_a_missing_assembly_hides_no_other()
+    {
+        byte[] missing = Compile("Missing", "public class Logger;");
+        byte[] deployed = Compile(
+            "Deployed",
+            """
+            public class State
+            {
+                private System.Collections.Generic.List<int> _one = [];
+                public static void Log(Logger logger) { }
+                public void Dump() { Log(null); _one.Add(1); }
+            }
+            """,
+            MetadataReference.CreateFromImage(missing));
+
+        MethodInfo dump = Assembly.Load(deployed).GetType("State")!.GetMethod("Dump")!;
+
+        Assert.Equal("_one", Assert.Single(CallReceivers.In(dump, static called => called.Name == "Add")).Name);
+    }
+
+    private static byte[] Compile(string name, string source, params MetadataReference[] references)
+    {
+        using MemoryStream image = new();
+        CSharpCompilation compilation = CSharpCompilation.Create(
+            name,
+            [CSharpSyntaxTree.ParseText(source)],
+            [MetadataReference.CreateFromFile(typeof(object).Assembly.Location), .. references],
+            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
+        Assert.True(compilation.Emit(image).Success);
+        return image.ToArray();
+    }
+
     private sealed class Lists
     {
         private readonly List<int> _one = [];
         private readonly Dictionary<int, IList<int>> _rows = [];
+        private List<int>? _later;
 
         private List<int> Other { get; } = [];
 
@@ -46,5 +88,23 @@ public sealed class CallReceiversTests
         public void OnParameter(List<int> list) => list.Add(_one.Count);
 
         public void WithBranch() => _one.Add(Other.Count > 0 ? Other.Count : _one.Count);
+
+        public void WithLambda() => _one.Add(Other.Find(static number => number > 0));
+
+        public void IfNotNull() => _later?.Add(Other.Count);
+
+        public void OnCreated() => (_later ??= []).Add(Other.Count);
+
+        public void InHandler()
+        {
+            try
+            {
+                Other.RemoveAt(0);
+            }
+            catch (ArgumentException failure)
+            {
+                _one.Add(failure.HResult);
+            }
+        }
     }
 }

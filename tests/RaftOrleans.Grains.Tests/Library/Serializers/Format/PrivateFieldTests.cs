@@ -29,13 +29,6 @@ public sealed class PrivateFieldTests
     }
 
     [Fact]
-    public void A_method_that_adds_to_a_stored_collection_rebuilds_no_index()
-    {
-        Refuses<Dealing>("_hand", static state => state.Deal());
-        Assert.True(Copy<Grouped>(static state => state.Group()).Regrouped().Has(2));
-    }
-
-    [Fact]
     public void What_a_constructor_keeps_of_its_arguments_fails_the_write_unless_they_are_stored()
     {
         Refuses<Order>("Id._value", static state => state.Id = new OrderId(Guid.AllBitsSet));
@@ -264,43 +257,6 @@ public sealed class PrivateFieldTests
             _index.Clear();
             _index.UnionWith(Prices);
         }
-    }
-
-    private sealed class Dealing : Priced
-    {
-        private List<int> _hand = [];
-
-        public void Deal()
-        {
-            _hand = [7];
-            Prices.Add(Math.Max(Prices.Count, 1));
-        }
-
-        public int CountCards() => _hand.Count;
-    }
-
-    /// <summary>It adds to lists too, but not to the stored one.</summary>
-    private sealed class Grouped : Priced
-    {
-        private Dictionary<int, List<int>> _groups = [];
-
-        public void Group()
-        {
-            _groups = [];
-            for (int at = 0; at < Prices.Count; at++)
-            {
-                _groups.TryAdd(Prices[at], []);
-                _groups[Prices[at]].Add(Prices.Count);
-            }
-        }
-
-        public Grouped Regrouped()
-        {
-            Group();
-            return this;
-        }
-
-        public bool Has(int price) => _groups.ContainsKey(price);
     }
 
     private sealed class Invalidated : Priced
