@@ -18,7 +18,7 @@ internal sealed class MethodEffect
 
     private readonly List<(OpCode Code, MemberInfo Member)> _uses = [];
 
-    /// <summary>The fields and getters whose values it changes by a call.</summary>
+    /// <summary>The fields and getters whose values it changes in place.</summary>
     private readonly List<MemberInfo> _changed = [];
 
     public MethodEffect(MethodInfo method)
@@ -29,7 +29,7 @@ internal sealed class MethodEffect
         {
             (OpCode Code, MemberInfo Member)[] uses = [.. MethodCode.Uses(next)];
             _uses.AddRange(uses);
-            _changed.AddRange(CallReceivers.In(next, IsChange));
+            _changed.AddRange(CallReceivers.In(next, IsChange).Concat(FindReset(next)));
             IEnumerable<MethodBase> called = uses.Select(static use => use.Member).OfType<MethodInfo>().Concat(BodyOf(next));
             called.Where(one => IsWithin(one.DeclaringType, method.DeclaringType) && reached.Add(DefinitionOf(one)))
                 .ToList().ForEach(open.Enqueue);
@@ -59,6 +59,10 @@ internal sealed class MethodEffect
     /// <summary>A call that returns its own type, as those of an immutable collection or a time do, changes nothing.</summary>
     private static bool IsChange(MethodInfo called) => called.ReturnType != called.DeclaringType
         && (Mutations.Contains(called.Name) || called.Name.StartsWith("set_", StringComparison.Ordinal));
+
+    /// <summary>A struct gets its default through its address.</summary>
+    private static IEnumerable<FieldInfo> FindReset(MethodBase method) => MethodCode.StepsOf(method).Zip(MethodCode.StepsOf(method).Skip(1))
+        .Where(static pair => pair.Second.Code == OpCodes.Initobj).Select(static pair => pair.First.Member).OfType<FieldInfo>();
 
     /// <summary>The compiler moves the code of an iterator or an async method into a class of its own.</summary>
     private static MethodInfo[] BodyOf(MethodBase method) => method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType

@@ -16,6 +16,7 @@ public sealed class RebuiltIndexTests
         Refuses<Drawing>();
         Refuses<Removing>();
         Refuses<Setting>();
+        Refuses<Resetting>();
     }
 
     [Fact]
@@ -129,6 +130,22 @@ public sealed class RebuiltIndexTests
         {
             _hand = [7];
             Score.Round = 2;
+        }
+
+        public override int CountCards() => _hand.Count;
+    }
+
+    private sealed class Resetting : Game
+    {
+        private List<int> _hand = [];
+        private DateTime? _pausedAt = DateTime.UnixEpoch;
+
+        public DateTime? PausedAt => _pausedAt;
+
+        public override void Deal()
+        {
+            _hand = [7];
+            _pausedAt = null;
         }
 
         public override int CountCards() => _hand.Count;
