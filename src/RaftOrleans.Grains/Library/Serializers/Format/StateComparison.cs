@@ -15,7 +15,7 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
     /// <summary>The comparison for which this one tries two values.</summary>
     private StateComparison? Outer { get; init; }
 
-    /// <summary>Whether the objects may be incomplete, so that no getter may run, and a collection may still lack its comparer.</summary>
+    /// <summary>Whether the objects may be incomplete, so that their getters must not run, and a collection may lack a comparer.</summary>
     public bool IsDuringRead { get; init; }
 
     public bool AreEqual(object? written, object? read)
@@ -145,7 +145,8 @@ internal sealed class StateComparison(FormCatalog catalog, StateTrail trail)
         ClassForm? form = catalog.Of(read.GetType()) as ClassForm;
         bool mayFill = form?.Contract.OnDeserializedCallbacks.Count > 0;
         bool mayEmpty = mayFill && form!.Contract.OnSerializingCallbacks.Count > 0;
-        return Array.TrueForAll(layout.Slots, slot => slot.Get is null || (IsDuringRead && slot.Field is null) || HaveEqual(slot))
+        bool mayAskGetters = !IsDuringRead || ClassLayout.IsTuple(read.GetType());
+        return Array.TrueForAll(layout.Slots, slot => slot.Get is null || (slot.Field is null && !mayAskGetters) || HaveEqual(slot))
             && Array.TrueForAll(layout.Compared, field => AreEqual(TypeText.Of(field), field.GetValue(written), field.GetValue(read)))
             && (IsDuringRead || Array.TrueForAll(layout.Hidden, field => Equals(field.GetValue(written), field.GetValue(read)))
                 || Array.TrueForAll(layout.Getters, getter => ShowTheSame(getter, written, read)));

@@ -96,10 +96,17 @@ internal sealed class StateWriter(FormCatalog catalog, StateTrail trail, KeptMem
         // No read can make a query, or the hidden class of a collection expression. Their interface shows nothing but their items.
         Form form = catalog.Of(value.GetType());
         bool isHidden = FormCatalog.IsHidden(form.Type);
-        return form is ForeignForm { HasConverter: false } or ClassForm && value is IEnumerable && isHidden && place.Usual is CollectionForm
-            ? place.Usual
+        return form is ForeignForm { HasConverter: false } or ClassForm && value is IEnumerable && isHidden
+            ? place.Usual as CollectionForm ?? FindListFor(form.Type) ?? form
             : form;
     }
+
+    /// <summary>A list has all the interfaces of a collection expression. A query may have more, such as the key of a group.</summary>
+    private Form? FindListFor(Type hidden) =>
+        hidden.IsDefined(typeof(CompilerGeneratedAttribute), inherit: false)
+        && Array.Find(hidden.GetInterfaces(), static one => TypeText.KindOf(one) == typeof(IReadOnlyList<>)) is { } items
+            ? catalog.Of(typeof(List<>).MakeGenericType(items.GenericTypeArguments))
+            : null;
 
     private void WriteLeaf(object value, Form form, Place place)
     {

@@ -85,6 +85,20 @@ public sealed class OwnCodeTests
         Assert.Equal((2, true), (read.Price.Scale, double.IsNegative(read.Slope)));
     }
 
+    [Fact]
+    public void A_setter_gets_a_pair_that_differs_from_the_initial_one() =>
+        Assert.Equal(KeyValuePair.Create("tea", 2), _build.Copy(new Checked { Best = new("tea", 2) }).Best);
+
+    [Fact]
+    public void A_collection_expression_in_an_object_comes_back_as_a_list()
+    {
+        IReadOnlyList<int>[] written = [[0], [7], [1, 2]];
+
+        List<object> read = _build.Copy(new List<object>(written));
+
+        Assert.Equal(["0", "7", "1,2"], read.Select(static items => string.Join(',', Assert.IsType<List<int>>(items))));
+    }
+
     private readonly record struct Cents(long Amount);
 
     private sealed class CentsAsNumber : JsonConverter<Cents>
@@ -179,6 +193,8 @@ public sealed class OwnCodeTests
         public decimal Price { get; set => field = Math.Abs(value); } = 1.5m;
 
         public double Slope { get; set => field = Math.Min(value, 1); }
+
+        public KeyValuePair<string, int> Best { get; set => (field, IsDirty) = (value, true); }
 
         [JsonIgnore]
         public bool IsDirty { get; set; }
