@@ -62,10 +62,7 @@ public sealed partial class GeneratedStateTests(ITestOutputHelper output)
         return Array.ConvertAll(states, state =>
         {
             Outcome outcome = new(state, RoundTrip.Run(ours, assembly, state), RoundTrip.Run(orleans, assembly, state));
-
-            // It cannot make the class of a query, and keeps what an initializer has put there.
-            return outcome is { Orleans.IsKept: true, Ours.Refusal: not null, NamedMembers: [.., int refused] }
-                && outcome.Cause != ValueShape.QueryAsObject
+            return outcome is { Orleans.IsKept: true, Ours.Refusal: not null, NamedMembers: [.., int refused], MayBeInitial: false }
                 ? outcome with { IsStoredByOrleans = !RoundTrip.Run(new Spoiling(orleans, refused), assembly, state).IsKept }
                 : outcome;
         });
@@ -96,6 +93,10 @@ public sealed partial class GeneratedStateTests(ITestOutputHelper output)
 
         public string? Cause => Enumerable.Reverse(NamedMembers).SelectMany(number => State.Members[number])
             .FirstOrDefault(StateGenerator.RefusableShapes.Contains);
+
+        /// <summary>Orleans' JSON can make neither a query nor private data, but keeps what an owner's initializer has made.</summary>
+        public bool MayBeInitial => Cause == ValueShape.QueryAsObject
+            || (NamedMembers.Length > 1 && Cause?.StartsWith("private", StringComparison.Ordinal) == true);
 
         /// <summary>A member that comes back even from wrong bytes is not stored. A new instance has that value by chance.</summary>
         public bool IsStoredByOrleans { get; init; }
