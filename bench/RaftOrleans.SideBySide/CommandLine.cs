@@ -11,7 +11,7 @@ internal static class CommandLine
     {
         RootCommand root = new("Measures three silo processes beside PostgreSQL, Redis, etcd and the floor of the machine.")
         {
-            Budgets(), Failover(), Outages(), Growth(), Snapshot(), StudyTable.Create(), ExactTable.Create(),
+            Budgets(), Failover(), Outages(), Growth(), Snapshot(), StudyTable.Create(), ExactTable.Create(), LaboratoryTable.Create(),
         };
         Array.ForEach([.. HostCommands.Create(), .. RehearsalCommands.Create()], root.Add);
         string[] systems = [.. Catalog.AllStorages, .. Catalog.Providers, .. Catalog.Groups];
