@@ -43,6 +43,7 @@ public sealed class RebuiltIndexTests
     private void Refuses<T>()
         where T : Game, new()
     {
+        Assert.NotNull(_build.Copy(new T()));
         Exception refusal = Assert.Throws<InvalidOperationException>(() => _build.Write(Dealt<T>()));
         Assert.StartsWith("its member '_hand'", refusal.Message, StringComparison.Ordinal);
     }
